@@ -53,6 +53,10 @@ test("markers and aborted records have no age, but an open transaction has", asy
   expect(await timestampsAt(topic, [0, 1, 2, 3])).toEqual([100, 0, 0, 0]);
   await topic.write(7, "c=open", 300);
   expect(await timestampsAt(topic, [1])).toEqual([300]);
+  const [committed, open] = await backlogsAt(topic, [0, 1]);
+  expect(committed).toMatchObject({ recordOffset: 0 });
+  expect(committed).not.toHaveProperty("isBehindTransaction");
+  expect(open).toMatchObject({ recordOffset: 4, isBehindTransaction: true });
 });
 
 test("an offset below the log start has the age of the first remaining record", async () => {

@@ -90,7 +90,7 @@ async function member(groupId: string) {
 
 test("a new cluster has no groups", async () => {
   expect(await outputOf("group list")).toEqual([
-    "GROUP STATE TYPE PROTOCOL MEMBERS LAG TIME-LAG COMMIT-AGE",
+    "GROUP STATE TYPE PROTOCOL MEMBERS LAG TIME-LAG COMMIT-AGE PROBLEM",
   ]);
   expect(await outputOf("group lag -o json")).toEqual(["[]"]);
   await refused("group describe nosuch", 'Group "nosuch" not found (see `sordini group list`');
@@ -106,7 +106,7 @@ test("classic members start at the reset offsets, and their lag is shown", async
   await vi.waitFor(commit, longTimeout);
   expect(await outputOf("group describe billing")).toEqual([
     "group billing: Stable, type classic, assignor RoundRobinAssigner, 1 member, lag 9, " +
-      "Ns behind, last commit Ns ago",
+      "Records lost, Ns behind, last commit Ns ago",
     "",
     "MEMBER INSTANCE CLIENT HOST LAG ASSIGNMENT",
     "ID - kafkajs 127.0.0.1 9 orders:0,1",
@@ -119,7 +119,7 @@ test("classic members start at the reset offsets, and their lag is shown", async
       "They were deleted before the group had committed them.",
   ]);
   expect(await outputOf("group list --state stable")).toContain(
-    "billing Stable classic consumer 1 9 Ns Ns",
+    "billing Stable classic consumer 1 9 Ns Ns records-lost",
   );
   expect(await admin.listGroups({ states: ["Empty"] })).toEqual([]);
   await using _second = await member("billing");
@@ -161,8 +161,9 @@ test("a group of the consumer protocol is outputOf the same way", async ({ onTes
   const described = async () => (await run("group describe modern")).stdout;
   await expect.poll(described, longTimeout).toMatch(/ next +127.0.0.1 +0\+ +orders:0,1\n/);
   expect(await described()).toContain("Stable, type consumer, assignor uniform, 1 member, lag 0+");
+  expect(await described()).toMatch(/No commit.*may hang on its first record/s);
   expect((await outputOf("group list --type consumer")).slice(1)).toEqual([
-    "modern Stable consumer consumer 1 - - -",
+    "modern Stable consumer consumer 1 - - - no-commit",
   ]);
   await refused("group reset modern --topic orders --to latest", "has active members");
 });

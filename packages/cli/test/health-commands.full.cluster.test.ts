@@ -74,8 +74,8 @@ test("can-stop does not wait for what cannot change, unless that is accepted", a
 test("the lists show the lag in records and in seconds", async () => {
   expect(await tableOf("topic list")).toMatch(/^orders 1 3 online \d+B 2 72\d\ds$/m);
   const groups = await tableOf("group list");
-  expect(groups).toMatch(/^audit Empty classic - 0 0 0s \d+s$/m);
-  expect(groups).toMatch(/^billing Empty classic - 0 2 72\d\ds \d+s$/m);
+  expect(groups).toMatch(/^audit Empty classic - 0 0 0s \d+s -$/m);
+  expect(groups).toMatch(/^billing Empty classic - 0 2 72\d\ds \d+s -$/m);
   expect(await tableOf("group lag billing")).toMatch(/^billing orders 0 1 3 2 72\d\ds \d+s -$/m);
   expect(await tableOf("group describe billing")).toMatch(
     /lag 2, 72\d\ds behind, last commit \d+s ago/,

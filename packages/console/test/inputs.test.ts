@@ -8,8 +8,12 @@ test("a reset passes a repeated topic to the SDK once", async () => {
   const resetGroupOffsets = vi.fn();
   const context = { admin: { resetGroupOffsets } } as unknown as CallContext;
   const topics = Array.from({ length: 1_000 }, () => ({ topic: "orders", partitions: [] }));
-  await groupEndpoints["groups.reset"].handle({ group: "g", to: "latest", topics }, context);
-  expect(resetGroupOffsets).toHaveBeenCalledWith("g", { to: "latest", topics: ["orders"] });
+  await groupEndpoints["groups.previewReset"].handle({ group: "g", to: "latest", topics }, context);
+  expect(resetGroupOffsets).toHaveBeenCalledWith(
+    "g",
+    { to: "latest", topics: ["orders"] },
+    { validateOnly: true },
+  );
 });
 
 test("the filter of the event stream must be small", () => {

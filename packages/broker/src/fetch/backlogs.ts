@@ -29,6 +29,10 @@ export interface Backlog {
    * records do not count. It is null if the record has no timestamp or was not found in time.
    */
   readonly ageMs: Millis | null;
+  /** The offset of that record. Absent if compaction has left gaps in its batch. */
+  readonly recordOffset?: Offset;
+  /** True if that record is at or after the last stable offset. */
+  readonly isBehindTransaction?: boolean;
 }
 
 export interface BacklogReaderOptions extends ReplicaLookup {
@@ -88,10 +92,17 @@ export class BacklogReader {
     if (!lacksAge(backlog)) return backlog;
     try {
       const range = { from: position.offset, end: backlog.highWatermark };
-      const timestampMs = await firstTimestamp(leader, range);
-      if (timestampMs === "noRecord") return { ...backlog, ageMs: 0 };
-      if (timestampMs === "unknown") return backlog;
-      return { ...backlog, ageMs: Math.max(0, this.#options.clock.wallMs() - timestampMs) };
+      const found = await findFirstRecord(leader, range);
+      if (found === "noRecord") return { ...backlog, ageMs: 0 };
+      if (found === "unknown") return backlog;
+      const { header, offset } = found;
+      const timestampMs = timestampIn(header, offset);
+      return {
+        ...backlog,
+        ageMs: timestampMs < 0 ? null : Math.max(0, this.#options.clock.wallMs() - timestampMs),
+        ...(hasNoGaps(header) && { recordOffset: offset }),
+        ...(offset >= (leader.lastStable ?? Infinity) && { isBehindTransaction: true }),
+      };
     } catch (error) {
       return leader.toReadError(error);
     }
@@ -115,11 +126,11 @@ function lacksAge(
   return result !== undefined && !isFailure<Backlog>(result) && result.ageMs === null;
 }
 
-/** Returns the timestamp of the first record in the range that a consumer would receive. */
-async function firstTimestamp(
+/** Returns the first batch in the range that a consumer would receive, and where it would begin. */
+async function findFirstRecord(
   leader: LeaderReplica,
   { from, end }: { readonly from: Offset; readonly end: Offset },
-): Promise<Millis | "noRecord" | "unknown"> {
+): Promise<{ header: BatchHeader; offset: Offset } | "noRecord" | "unknown"> {
   const aborted = leader.lastStable === undefined ? null : leader.abortedBatches();
   let offset = from;
   for (let reads = 0; reads < backlogReadsMax; reads++) {
@@ -135,8 +146,7 @@ async function firstTimestamp(
     for (const recordSet of read.recordSets) {
       for (const { header } of iterateBatches(recordSet)) {
         if (!isDelivered(header, block ?? aborted)) continue;
-        const timestampMs = timestampIn(header, offset);
-        return timestampMs < 0 ? "unknown" : timestampMs;
+        return { header, offset: Math.max(offset, header.baseOffset) };
       }
     }
     // An empty read means that compaction has left a gap up to the end.
@@ -152,13 +162,16 @@ function isDelivered(header: BatchHeader, aborted: LoadedAborts | null): boolean
   return !header.isTransactional || aborted?.transactionOf(header) === undefined;
 }
 
+function hasNoGaps(header: BatchHeader): boolean {
+  return header.recordCount === header.lastOffsetDelta + 1;
+}
+
 /**
  * The header has only the timestamp of the batch's original first record and the largest one. For
  * any other record the largest is used, so the age may be too low by the time that the batch spans.
  */
 function timestampIn(header: BatchHeader, offset: Offset): Millis {
-  const startsAtFirstRecord =
-    offset <= header.baseOffset && header.recordCount === header.lastOffsetDelta + 1;
+  const startsAtFirstRecord = offset <= header.baseOffset && hasNoGaps(header);
   const hasFirstTimestamp =
     header.timestampType === "createTime" && (header.attributes & deleteHorizonBit) === 0;
   return startsAtFirstRecord && hasFirstTimestamp ? header.baseTimestamp : header.maxTimestamp;

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { quoted } from "@sordini/base";
 import type {
   Admin,
   GroupLag,
@@ -6,6 +7,13 @@ import type {
   MemberDescription,
   TopicPartition,
 } from "@sordini/client";
+import {
+  explainProblem,
+  type GroupProblem,
+  isLagPartial,
+  needsAttention,
+  problemLabel,
+} from "@sordini/model/group-progress";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context, Terminal } from "../context.ts";
 import { isSdkError, oneLine, UserError } from "../errors.ts";
@@ -16,7 +24,6 @@ import { type OutputFormat, outputOption, printObject } from "../output/listing.
 import { lagColumns } from "../output/partition-columns.ts";
 import { type Column, formatTable } from "../output/table.ts";
 
-const stalledFromMs = 60_000;
 const explainedPartitionsMax = 5;
 
 /** `sordini group describe GROUP` */
@@ -50,74 +57,46 @@ async function describeOrExplain(admin: Admin, name: string): Promise<GroupLag[]
 }
 
 function describe(described: GroupLag, stdout: Terminal): string {
-  const { group, state, type, assignor, members, partitions } = described;
-  const isGroupStalled =
-    partitions.some(isStalled) && partitions.every((each) => !each.lag || isStalled(each));
+  const { group, state, type, assignor, members, partitions, problems } = described;
   const summary = [
     state,
     `type ${type}`,
     ...(assignor === null ? [] : [`assignor ${assignor}`]),
     counted(members.length, "member"),
-    `lag ${totalLag(partitions)}`,
-    ...(isGroupStalled ? ["Stalled"] : []),
+    `lag ${totalLag(partitions, isLagPartial(problems))}`,
+    ...new Set(problems.filter(needsAttention).map(problemLabel)),
     ...timesOf(partitions),
   ];
   return [
     `${oneLine(`group ${group}: ${summary.join(", ")}`)}\n`,
     ...(members.length === 0 ? [] : [formatTable(memberColumns(described), members, stdout)]),
     ...(partitions.length === 0 ? [] : [formatTable(lagColumns, partitions, stdout)]),
-    ...explainDeleted(partitions),
-    ...explainBlocked(partitions),
+    ...[...Map.groupBy(problems, ({ kind }) => kind).values()].flatMap(explainFirst),
   ].join("\n");
 }
 
-/** Whether a member has had a record to handle for a minute, and has committed nothing. */
-function isStalled({ memberId, lagMs, commitAgeMs }: GroupPartitionLag): boolean {
-  return memberId !== null && Math.min(lagMs ?? 0, commitAgeMs ?? 0) >= stalledFromMs;
+/** Explains the first few problems of one kind, and counts the others. */
+function explainFirst(problems: readonly GroupProblem[]): string[] {
+  const explained = problems.slice(0, explainedPartitionsMax).map(explain);
+  if (explained.length === problems.length) return explained;
+  const others = counted(problems.length - explained.length, "more partition");
+  return [...explained, `Use -o json for the details of ${others} with this problem.\n`];
 }
 
-/** Returns the first offset that is left to read. The lag excludes deleted records. */
-function firstRemaining({ offset, endOffset, lag }: GroupPartitionLag): number | null {
-  return endOffset !== null && lag !== null ? endOffset - lag : offset;
-}
-
-/** Names the records between a committed offset and the start of the log. */
-function explainDeleted(partitions: readonly GroupPartitionLag[]): string[] {
-  const lines = partitions.flatMap((each) => {
-    const { topic, partition, offset } = each;
-    const start = firstRemaining(each);
-    if (offset === null || start === null || start <= offset) return [];
-    return (
-      `${topic}-${partition}: the records from offset ${offset} to ${start - 1} are gone. ` +
-      "They were deleted before the group had committed them.\n"
-    );
-  });
-  if (lines.length <= explainedPartitionsMax) return lines;
-  const others = counted(lines.length - explainedPartitionsMax, "more partition");
-  return [...lines.slice(0, explainedPartitionsMax), `Records are also gone from ${others}.\n`];
-}
-
-/** Explains the blocked partitions with the oldest records, and counts the others. */
-function explainBlocked(partitions: readonly GroupPartitionLag[]): string[] {
-  const blocked = partitions
-    .filter((each) => (each.waitingKeys ?? 0) > 0 || isStalled(each))
-    .sort((a, b) => (b.lagMs ?? 0) - (a.lagMs ?? 0));
-  const explained = blocked.slice(0, explainedPartitionsMax).map(explain);
-  if (explained.length === blocked.length) return explained;
-  const others = counted(blocked.length - explained.length, "more partition");
-  return [...explained, `Use -o json for the details of ${others} with a stall or waiting keys.\n`];
-}
-
-/** Says why a committed offset does not move, with the command that shows its record. */
-function explain(lag: GroupPartitionLag): string {
-  const { topic, partition, frontier, waitingKeys = 0 } = lag;
-  const state =
-    waitingKeys === 0
-      ? "is stalled"
-      : `has ${counted(waitingKeys, "waiting key")}, and others have reached offset ${frontier}`;
+/** Explains a problem, with the command that shows its cause. */
+function explain(problem: GroupProblem): string {
+  const { topic, partition, kind, offset, recordOffset, transaction } = problem;
+  const text = explainProblem(problem);
+  if (transaction !== undefined) {
+    const { ids } = transaction;
+    if (ids === null) return `${text} Its id is unknown. To look for it:\n  sordini txn list\n`;
+    const names = ids.map((id) => quoted(id)).join(" or ");
+    return `${text} Its id is ${names}. To see it:\n  sordini txn list --state ongoing\n`;
+  }
+  if (kind === "deleted" || kind === "uncommitted") return `${text}\n`;
   return (
-    `${topic}-${partition} ${state}. To see its oldest unfinished record:\n` +
-    `  sordini consume ${topic} -p ${partition} --from ${firstRemaining(lag)} -n 1 -o jsonl\n`
+    `${text} To see its oldest unfinished record:\n` +
+    `  sordini consume ${topic} -p ${partition} --from ${recordOffset ?? offset} -n 1 -o jsonl\n`
   );
 }
 
@@ -139,10 +118,10 @@ function memberColumns({ state, partitions }: GroupLag): Column<MemberDescriptio
 }
 
 /** Sums the lag. Appends "+" if a non-empty partition has an unknown lag, as in `12+`. */
-function totalLag(partitions: readonly GroupPartitionLag[]): string {
+function totalLag(partitions: readonly GroupPartitionLag[], lacksPartitions = false): string {
   const total = partitions.reduce((sum, { lag }) => sum + (lag ?? 0), 0);
   const isPartial = partitions.some(({ lag, endOffset }) => lag === null && endOffset !== 0);
-  return isPartial ? `${total}+` : `${total}`;
+  return isPartial || lacksPartitions ? `${total}+` : `${total}`;
 }
 
 /** Describes the oldest unread record and the latest commit, as far as they are known. */

@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import type { GroupState, GroupSummary, GroupType } from "@sordini/client";
 import { groupStates, groupTypes } from "@sordini/model";
+import { needsAttention, problemLabel } from "@sordini/model/group-progress";
 import { collected, oneOf } from "../arguments/parsers.ts";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -32,7 +33,15 @@ const columns: readonly Column<GroupSummary>[] = [
   { title: "MEMBERS", value: ({ members }) => members, align: "right" },
   ...lagSummaryColumns,
   commitAgeColumn,
+  { title: "PROBLEM", value: problemOf },
 ];
+
+/** Names the most urgent problem in one word, so that awk can split the row. */
+function problemOf({ problems, isChecked }: GroupSummary): string | null {
+  const problem = problems.find(needsAttention);
+  if (problem === undefined) return isChecked ? null : "unknown";
+  return problemLabel(problem).toLowerCase().replaceAll(" ", "-");
+}
 
 /** `sordini group list` */
 export function groupList(context: Context): Command {

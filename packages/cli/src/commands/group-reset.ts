@@ -8,6 +8,7 @@ import type {
   SordiniError,
   StartPosition,
 } from "@sordini/client";
+import { effectOf, explainReset } from "@sordini/model/group-progress";
 import { readText, readTextFile } from "@sordini/platform/text";
 import {
   startPosition,
@@ -95,7 +96,7 @@ export function groupReset(context: Context): Command {
               columns,
               heading: done + remarkOn(items),
             });
-            printWarnings(context, repeatsOf(items));
+            printWarnings(context, [...surprisesOf(items), ...repeatsOf(items)]);
           },
         );
         const memberCount = existing?.members.length ?? 0;
@@ -135,6 +136,14 @@ async function groupNotFound(admin: Admin, group: string): Promise<UserError> {
 function remarkOn(offsets: readonly ResetOffset[]): string {
   const isNew = offsets.every(({ previousOffset }) => previousOffset === null);
   return isNew ? ", which had no committed offsets in these partitions" : "";
+}
+
+/** The table does not show that records are gone, or are skipped where the group had no commit. */
+function surprisesOf(offsets: readonly ResetOffset[]): string[] {
+  const firstCommits = offsets.filter(({ previousOffset }) => previousOffset === null);
+  // The heading already points out a group that has no commit at all.
+  const skipsUnseen = firstCommits.length < offsets.length && effectOf(firstCommits).skipped > 0;
+  return skipsUnseen || effectOf(offsets).lost > 0 ? [explainReset(offsets)] : [];
 }
 
 /** A reset forgets what `orderBy: "key"` has finished beyond the committed offset. */

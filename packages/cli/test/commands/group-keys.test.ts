@@ -1,4 +1,5 @@
 import type { Admin, GroupLag, GroupPartitionLag } from "@sordini/client";
+import { findProblems } from "@sordini/model/group-progress";
 import { expect, test } from "vitest";
 import { runIn } from "../support/console.ts";
 import { FakeClient } from "../support/fake-client.ts";
@@ -8,6 +9,10 @@ const position = { topic: "hooks", partition: 2, offset: 7, endOffset: 1_000 };
 function run(commandLine: string, fields: Partial<GroupPartitionLag> = {}, length = 1) {
   const positions = Array.from({ length }, (_, n) => ({ ...position, partition: 2 + n }));
   const lag = { lag: 993, commitAgeMs: 0, leaderEpoch: 0 };
+  const partitions = positions.map((each, n) => {
+    return { ...each, ...lag, lagMs: 90_000 + n, memberId: "m", error: null, ...fields };
+  });
+  const facts = { isAssigned: true, recordOffset: null, isBehindTransaction: false };
   const group: GroupLag = {
     group: "g",
     type: "consumer",
@@ -18,21 +23,20 @@ function run(commandLine: string, fields: Partial<GroupPartitionLag> = {}, lengt
     coordinator: { host: "localhost", port: 1 },
     epoch: 1,
     assignmentEpoch: 1,
-    partitions: positions.map((each, n) => ({
-      ...each,
-      ...lag,
-      lagMs: 90_000 + n,
-      memberId: "m",
-      error: null,
-      ...fields,
-    })),
+    partitions,
+    problems: findProblems(partitions.map((each) => ({ ...each, ...facts }))),
   };
   const admin: Partial<Admin> = {
     describeGroupLag: async () => [group],
     describeGroups: async () => [group],
     listTopics: async () => [],
     resetGroupOffsets: async () =>
-      positions.map((each) => ({ ...each, previousOffset: 6, previousFrontier: 900 })),
+      positions.map((each) => ({
+        ...each,
+        previousOffset: 6,
+        previousFrontier: 900,
+        startOffset: 0,
+      })),
   };
   return runIn({ client: new FakeClient({ admin }) }, commandLine.split(" "));
 }
@@ -70,5 +74,5 @@ test("describe says which unfinished records are gone", async () => {
   expect((await run("group describe g")).stdout).not.toContain("deleted");
   const { stdout } = await run("group describe g", { lag: 945 }, 7);
   expect(stdout).toContain("hooks-2: the records from offset 7 to 54 are gone.");
-  expect(stdout).toContain("Records are also gone from 2 more partitions.");
+  expect(stdout).toContain("2 more partitions with this problem.");
 });

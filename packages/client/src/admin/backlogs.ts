@@ -7,20 +7,29 @@ import { backlogLookupMs } from "../limits.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Bounds, clamped, findBounds } from "./group-offsets.ts";
 
-/** A group's committed offset in a partition, or null if it has none. */
+/** The offset from which a group continues in a partition. */
 export interface Position extends TopicPartition {
-  readonly offset: number | null;
+  readonly offset: number;
 }
 
-/** What is left to read after a position. The fields are those of `GroupPartitionLag`. */
+/** What is left to read after a position. See `GroupPartitionLag` and `GroupProblem`. */
 export interface Backlog {
   readonly endOffset: number | null;
   readonly lag: number | null;
   readonly lagMs: number | null;
+  readonly recordOffset: number | null;
+  readonly isBehindTransaction: boolean;
   readonly error: SordiniError | null;
 }
 
-type Measured = (Bounds & { readonly ageMs: number | null }) | SordiniError;
+/** Kafka and older brokers report only the age. */
+interface NextRecord {
+  readonly ageMs: number | null;
+  readonly recordOffset?: number;
+  readonly isBehindTransaction?: boolean;
+}
+
+type Measured = (Bounds & NextRecord) | SordiniError;
 
 /**
  * Measures the backlogs of any number of groups with one request to each leader, and returns a
@@ -45,8 +54,7 @@ function requestBacklogs(
   return callLeaders(context, positions, {
     async send(address, routed, timeoutMs) {
       const requested = routed.map(({ query: { partition, offset }, topicId, leaderEpoch }) => {
-        // Without a commit, an offset beyond the end gets the bounds and needs no log read.
-        return { topicId, partition, leaderEpoch, offset: offset ?? Number.MAX_SAFE_INTEGER };
+        return { topicId, partition, leaderEpoch, offset };
       });
       const backlogs = await callAt(context.brokers, address, {
         name: "describeBacklogs",
@@ -58,7 +66,8 @@ function requestBacklogs(
       return backlogs.map((each) => {
         if ("error" in each)
           return { errorCode: errorCode(each.error), errorMessage: each.message };
-        const measured = { start: each.logStart, end: each.highWatermark, ageMs: each.ageMs };
+        const { logStart: start, highWatermark: end, ...next } = each;
+        const measured = { start, end, ...next };
         return { errorCode: 0, measured };
       });
     },
@@ -79,18 +88,23 @@ async function requestBounds(
   return positions.map((position) => {
     const bounds = boundsByName.get(partitionName(position)) as Bounds | SordiniError;
     if (bounds instanceof SordiniError) return bounds;
-    return { ...bounds, ageMs: clamped(position.offset ?? 0, bounds) === bounds.end ? 0 : null };
+    return { ...bounds, ageMs: clamped(position.offset, bounds) === bounds.end ? 0 : null };
   });
 }
 
 function toBacklog({ offset }: Position, measured: Measured): Backlog {
   if (measured instanceof SordiniError) {
-    return { endOffset: null, lag: null, lagMs: null, error: measured };
+    const next = { recordOffset: null, isBehindTransaction: false };
+    return { endOffset: null, lag: null, lagMs: null, ...next, error: measured };
   }
-  const endOffset = measured.end;
-  if (offset === null) return { endOffset, lag: null, lagMs: null, error: null };
+  const {
+    end: endOffset,
+    ageMs: lagMs,
+    recordOffset = null,
+    isBehindTransaction = false,
+  } = measured;
   const lag = endOffset - clamped(offset, measured);
-  return { endOffset, lag, lagMs: measured.ageMs, error: null };
+  return { endOffset, lag, lagMs, recordOffset, isBehindTransaction, error: null };
 }
 
 function keyOf(position: Position): string {

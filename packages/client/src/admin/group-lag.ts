@@ -6,16 +6,20 @@ import {
   toTopicPartition,
 } from "../cluster/topic-partitions.ts";
 import type { GroupDescription, GroupLag } from "../types/group-admin.ts";
-import { measureBacklogs, type Position } from "./backlogs.ts";
+import {
+  type Examination,
+  examineGroups,
+  type GroupPosition,
+  progressOf,
+} from "./group-problems.ts";
 import { describeGroup, settleEachGroup } from "./groups.ts";
 import { valuesOf } from "./items.ts";
 import { fetchGroupOffsets, keyProgressOf } from "./group-offsets.ts";
 
 interface Progress {
   readonly description: GroupDescription;
-  readonly positions: readonly (Position & {
+  readonly positions: readonly (GroupPosition & {
     readonly leaderEpoch: number | null;
-    readonly commitAgeMs: number | null;
     readonly memberId: string | null;
   })[];
 }
@@ -29,12 +33,26 @@ export async function describeGroupLag(
   groups: readonly string[],
 ): Promise<GroupLag[]> {
   const outcomes = await settleEachGroup(context, groups, readProgress);
-  const positions = outcomes.flatMap((each) => (each.error === null ? each.value.positions : []));
-  const backlogOf = await measureBacklogs({ ...context, isSurvey: true }, positions);
-  return valuesOf(outcomes, (progress) => ({
-    ...progress.description,
-    partitions: progress.positions.map((each) => ({ ...each, ...backlogOf(each) })),
-  }));
+  const read = outcomes.flatMap((each) => (each.error === null ? [each.value] : []));
+  const examined = await examineGroups(
+    context,
+    read.map(({ description: { group }, positions }) => ({ group, positions })),
+  );
+  const examinations = new Map(read.map((progress, index) => [progress, examined[index]]));
+  return valuesOf(outcomes, (progress) =>
+    toGroupLag(progress, examinations.get(progress) as Examination),
+  );
+}
+
+function toGroupLag({ description, positions }: Progress, examination: Examination): GroupLag {
+  const partitions = positions.map((position) => {
+    const { isAssigned: _, ...fields } = position;
+    const { endOffset, lag, lagMs, error } = examination.backlogOf(position);
+    // Without a commit, only the consumer knows where it has started.
+    if (position.offset === null) return { ...fields, endOffset, lag: null, lagMs: null, error };
+    return { ...fields, endOffset, lag, lagMs, error };
+  });
+  return { ...description, partitions, problems: examination.problems };
 }
 
 async function readProgress(context: LeadersContext, groupId: string): Promise<Progress> {
@@ -49,21 +67,14 @@ async function readProgress(context: LeadersContext, groupId: string): Promise<P
   const commits = indexByPartition(offsets.filter(({ offset }) => offset >= 0));
   const positions = sortPartitions([...assigned, ...offsets].map(toTopicPartition)).map((each) => {
     const commit = commits.get(partitionName(each));
-    const keys = keyProgressOf(commit);
-    const ageMs = commitAgeOf(context, commit?.committedAtMs ?? 0);
+    const memberId = owners.get(partitionName(each))?.memberId ?? null;
     return {
       ...each,
-      offset: commit?.offset ?? null,
+      ...progressOf(context, commit && { ...commit, keys: keyProgressOf(commit) }),
       leaderEpoch: commit === undefined || commit.leaderEpoch < 0 ? null : commit.leaderEpoch,
-      commitAgeMs: ageMs === null ? null : ageMs + (keys?.idleMs ?? 0),
-      ...(keys && { frontier: keys.frontier, waitingKeys: keys.waitingKeys }),
-      memberId: owners.get(partitionName(each))?.memberId ?? null,
+      memberId,
+      isAssigned: memberId !== null,
     };
   });
   return { description, positions };
-}
-
-/** Returns the time since a commit by this client's clock. The time 0 means unknown. */
-export function commitAgeOf({ runtime }: LeadersContext, committedAtMs: number): number | null {
-  return committedAtMs > 0 ? Math.max(0, runtime.clock.wallMs() - committedAtMs) : null;
 }

@@ -10,9 +10,14 @@ import { checkOptions } from "../options.ts";
 import type { GroupListing } from "../types/group-admin.ts";
 import type { GroupSummaries, GroupSummaryFilter, LagSummary } from "../types/health-admin.ts";
 import { type Backlog, measureBacklogs } from "./backlogs.ts";
-import { commitAgeOf } from "./group-lag.ts";
 import type { CoordinatorList } from "./coordinator-lists.ts";
-import { isCommitted, storedOffsets } from "./group-offsets.ts";
+import { fetchGroupOffsets, isCommitted, keyProgressOf } from "./group-offsets.ts";
+import {
+  type Examination,
+  examineGroups,
+  type GroupPosition,
+  progressOf,
+} from "./group-problems.ts";
 import { describeGroup, listGroupsByCoordinator } from "./groups.ts";
 import { settled } from "./items.ts";
 import { surveyCall } from "./survey.ts";
@@ -41,22 +46,49 @@ export async function summarizeGroups(
   context: LeadersContext,
   filter: GroupSummaryFilter = {},
 ): Promise<GroupSummaries> {
-  const { groups, listError, backlogOf } = await surveyGroups(context, filter);
+  const { groups, listError } = await readGroups({ ...context, isSurvey: true }, filter);
+  const positioned = groups.map((each) => {
+    return { ...each, group: each.listing.group, positions: positionsOf(context, each) };
+  });
+  const examinations = await examineGroups(context, positioned);
   const warnings = new Warnings();
   warnings.add("Some groups may be missing", listError);
-  const summaries = groups.map(({ listing, members, commits }) => {
-    const known = warnings.valueOrNull(commits, lagUnknown) ?? [];
-    const backlogs = known.map(backlogOf);
-    for (const { error } of backlogs) warnings.add(lagUnknown, error);
-    const committedAtMs = known.reduce((latest, each) => Math.max(latest, each.committedAtMs), 0);
+  const summaries = positioned.map(({ listing, members, commits, positions }, index) => {
+    const examination = examinations[index] as Examination;
+    const { problems, errors } = examination;
+    const isRead = warnings.valueOrNull(commits, lagUnknown) !== null;
+    for (const error of errors) warnings.add(lagUnknown, error);
+    const committed = positions.filter(({ offset }) => offset !== null);
+    const commitAgeMs = committed.reduce(
+      (min, each) => Math.min(min, each.commitAgeMs ?? min),
+      Infinity,
+    );
     return {
       ...listing,
       members: warnings.valueOrNull(members, "The members of some groups are unknown"),
-      ...totalLag(backlogs),
-      commitAgeMs: commitAgeOf(context, committedAtMs),
+      ...totalLag(committed.map((each) => examination.backlogOf(each))),
+      commitAgeMs: commitAgeMs === Infinity ? null : commitAgeMs,
+      problems: problems.filter(({ kind }, at) => kind !== problems[at - 1]?.kind),
+      isChecked: isRead && errors.length === 0 && !(members instanceof SordiniError),
     };
   });
   return { groups: summaries, complete: listError === null, warnings: warnings.sentences };
+}
+
+/** The survey knows only the topics of the assignments, so all their partitions count. */
+function positionsOf(context: LeadersContext, group: SurveyedGroup): GroupPosition[] {
+  if (group.commits instanceof SordiniError) return [];
+  const assigned = new Set(group.assignedTopics);
+  const committed = group.commits.map((commit) => {
+    const { topic, partition } = commit;
+    return { topic, partition, ...progressOf(context, commit), isAssigned: assigned.has(topic) };
+  });
+  const committedTopics = new Set(committed.map(({ topic }) => topic));
+  const withoutCommit = [...assigned].filter((topic) => !committedTopics.has(topic));
+  const uncommitted = withoutCommit.map((topic) => {
+    return { topic, partition: 0, offset: null, commitAgeMs: null, isAssigned: true };
+  });
+  return [...committed, ...uncommitted];
 }
 
 const lagUnknown = "The lag of some groups is unknown";
@@ -66,29 +98,38 @@ export async function surveyGroups(
   callerContext: LeadersContext,
   filter: GroupSummaryFilter,
 ): Promise<GroupSurvey> {
+  const context = { ...callerContext, isSurvey: true };
+  const { groups, listError } = await readGroups(context, filter);
+  const commits = groups.flatMap((each) =>
+    each.commits instanceof SordiniError ? [] : each.commits,
+  );
+  return { groups, listError, backlogOf: await measureBacklogs(context, commits) };
+}
+
+async function readGroups(
+  context: LeadersContext,
+  filter: GroupSummaryFilter,
+): Promise<Omit<GroupSurvey, "backlogOf">> {
   checkOptions(filter, {
     subject: "a group filter",
     fields: { states: is.anything, types: is.anything, topic: is.string },
   });
   const { topic, ...listFilter } = filter;
-  const context = { ...callerContext, isSurvey: true };
   const { lists, error } = await listGroupsByCoordinator(context, listFilter);
   const described = lists.map((list) => describeAll(context, list));
   const groups = (await Promise.all(described))
     .flat()
     .flatMap((group) => (topic === undefined ? [group] : narrowToTopic(group, topic)))
     .sort((a, b) => (a.listing.group < b.listing.group ? -1 : 1));
-  const commits = groups.flatMap((each) =>
-    each.commits instanceof SordiniError ? [] : each.commits,
-  );
-  return { groups, listError: error, backlogOf: await measureBacklogs(context, commits) };
+  return { groups, listError: error };
 }
 
 /** Drops a group that does not read the topic. One whose offsets are unknown may read it. */
 function narrowToTopic(group: SurveyedGroup, topic: string): SurveyedGroup[] {
   if (group.commits instanceof SordiniError) return [group];
   const commits = group.commits.filter((commit) => commit.topic === topic);
-  return commits.length > 0 || group.assignedTopics.includes(topic) ? [{ ...group, commits }] : [];
+  const assignedTopics = group.assignedTopics.filter((each) => each === topic);
+  return commits.length + assignedTopics.length > 0 ? [{ ...group, commits, assignedTopics }] : [];
 }
 
 async function describeAll(
@@ -144,7 +185,7 @@ async function describeOnKafka(
   const { group } = listing;
   const [described, stored] = await Promise.all([
     settled(group, describeGroup(context, group)),
-    settled(group, storedOffsets(context, group)),
+    settled(group, fetchGroupOffsets(context, group)),
   ]);
   const members = described.error === null ? described.value.members : [];
   const offsets = stored.error === null ? stored.value.filter(isCommitted) : [];
@@ -152,7 +193,7 @@ async function describeOnKafka(
     listing,
     assignedTopics: members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)),
     members: described.error ?? members.length,
-    commits: stored.error ?? offsets.map((each) => ({ ...each, committedAtMs: 0 })),
+    commits: stored.error ?? offsets.map((each) => ({ ...each, keys: keyProgressOf(each) })),
   };
 }
 

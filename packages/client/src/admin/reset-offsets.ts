@@ -3,7 +3,13 @@ import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { checkArray, checkNumbers, checkOptionNames } from "../options.ts";
-import type { GroupOffset, GroupReset, ResetOffset, ResetPosition } from "../types/group-admin.ts";
+import type {
+  GivenOffset,
+  GroupOffset,
+  GroupReset,
+  ResetOffset,
+  ResetPosition,
+} from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import {
   alterGroupOffsets,
@@ -28,7 +34,7 @@ import {
 // A dry run therefore uses the same code, and a retried request does not shift twice.
 
 type Goal =
-  | { readonly offset: number }
+  | Pick<GivenOffset, "offset" | "expectedOffset">
   | { readonly shiftBy: number }
   /** A timestamp, or one of `offsetKinds`. */
   | { readonly timestampMs: number };
@@ -108,18 +114,20 @@ async function targetsOf(
   );
 }
 
-function givenTargets(offsets: readonly (TopicPartition & { offset: number })[]): Target[] {
+function givenTargets(offsets: readonly GivenOffset[]): Target[] {
   checkArray(offsets, "offsets");
   const seen = new Set<string>();
   return offsets.map((given) => {
     const topicPartition = toTopicPartition(given);
     const name = partitionName(topicPartition);
+    const { offset, expectedOffset } = given;
     checkNumbers(given, { offset: 0 });
+    checkNumbers({ expectedOffset: expectedOffset ?? 0 }, { expectedOffset: 0 });
     if (seen.has(name)) {
       throw new SordiniError("INVALID_REQUEST", `${name} is listed more than once`, topicPartition);
     }
     seen.add(name);
-    return { ...topicPartition, offset: given.offset };
+    return { ...topicPartition, offset, expectedOffset };
   });
 }
 
@@ -173,6 +181,7 @@ async function plan(
       previousOffset,
       ...(keys && { previousFrontier: keys.frontier }),
       offset,
+      startOffset: log.start,
       endOffset: Math.max(log.end, offset),
     };
   });
@@ -191,6 +200,12 @@ function offsetOf(target: Target, { log, previousOffset, foundOffset }: Partitio
   if ("shiftBy" in target) {
     if (previousOffset !== null) return clamped(previousOffset + target.shiftBy, log);
     const message = `Cannot shift ${name}: it has no committed offset. Leave it out.`;
+    throw new SordiniError("INVALID_REQUEST", message, target);
+  }
+  const { expectedOffset = previousOffset } = target;
+  if (expectedOffset !== previousOffset) {
+    const change = `from ${expectedOffset ?? "none"} to ${previousOffset ?? "none"} since the preview`;
+    const message = `Nothing was reset: the offset of ${name} has changed ${change}`;
     throw new SordiniError("INVALID_REQUEST", message, target);
   }
   if (clamped(target.offset, log) === target.offset) return target.offset;

@@ -1,4 +1,5 @@
 import type { GroupState, GroupType } from "@sordini/model";
+import type { GroupProblem } from "@sordini/model/group-progress";
 import type { SordiniError } from "../errors.ts";
 import type { StartPosition } from "./consumer.ts";
 import type { TopicPartition } from "./topic.ts";
@@ -70,6 +71,11 @@ export interface GroupOffset extends TopicPartition {
 export interface GroupLag extends GroupDescription {
   /** The partitions that are assigned or have a committed offset, in sorted order. */
   readonly partitions: readonly GroupPartitionLag[];
+  /**
+   * What keeps the group from finishing the records of its topics, the most urgent problem first.
+   * @internal
+   */
+  readonly problems: readonly GroupProblem[];
 }
 
 /** A group's progress in one partition. */
@@ -119,7 +125,17 @@ export type GroupReset =
       /** A topic name means all partitions. Default: the partitions with a committed offset. */
       readonly topics?: readonly (string | TopicPartition)[] | undefined;
     }
-  | { readonly offsets: readonly (TopicPartition & { readonly offset: number })[] };
+  | { readonly offsets: readonly GivenOffset[] };
+
+/** The new offset of one partition in a `GroupReset`. */
+export interface GivenOffset extends TopicPartition {
+  readonly offset: number;
+  /**
+   * The offset that the group must still have, or null for none. Otherwise the reset rejects with
+   * `INVALID_REQUEST` and changes nothing. To carry out a dry run, pass its `previousOffset`.
+   */
+  readonly expectedOffset?: number | null | undefined;
+}
 
 /** A result of `resetGroupOffsets`. */
 export interface ResetOffset extends TopicPartition {
@@ -129,6 +145,8 @@ export interface ResetOffset extends TopicPartition {
   readonly previousFrontier?: number;
   /** The committed offset after the reset. */
   readonly offset: number;
+  /** The log start offset. If `previousOffset` is lower, the records between them were deleted. */
+  readonly startOffset: number;
   /** The high watermark. */
   readonly endOffset: number;
 }

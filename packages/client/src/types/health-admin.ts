@@ -1,3 +1,4 @@
+import type { GroupProblem } from "@sordini/model/group-progress";
 import type {
   HealthOptions,
   NodeVersion,
@@ -104,6 +105,10 @@ export interface GroupSummary extends GroupListing, LagSummary {
   readonly members: number | null;
   /** The time since the group's latest commit, or null if that is unknown or it has none. */
   readonly commitAgeMs: number | null;
+  /** The most urgent problem of each kind, in the order of their urgency. */
+  readonly problems: readonly GroupProblem[];
+  /** False if something could not be read, so that the group may have other problems. */
+  readonly isChecked: boolean;
 }
 
 /** @internal A filter for `summarizeGroups`. */

@@ -3,8 +3,12 @@ import { trendOf } from "../../src/ui/pages/groups/trend.ts";
 import { topicRates } from "../../src/ui/pages/topics/rates.ts";
 
 describe("the trend of a lag", () => {
+  const read = { lagMs: null, problems: [], isRead: true };
   const trend = (...lags: (number | null)[]) =>
-    trendOf(lags.map((lag, index) => ({ timeMs: index * 1000, lag })));
+    trendOf(
+      lags.map((lag, index) => ({ timeMs: index * 1000, lag })),
+      read,
+    );
 
   test.each([
     ["caughtUp", [0]],
@@ -24,13 +28,11 @@ describe("the trend of a lag", () => {
 
   test.each([
     ["stalled", [7, 7, 7], {}],
-    ["stalled", [7, 7, 7], { lagMs: 90_000, commitAgeMs: 0 }],
-    ["stalled", [7, 8, 9], { lagMs: 90_000, commitAgeMs: 90_000 }],
-    ["steady", [7, 9, 6, 7], { lagMs: 90_000, commitAgeMs: 0 }],
-    ["steady", [1, 1, 1], { lagMs: 0, commitAgeMs: 90_000 }],
-  ])("is %s for %j over a minute, with %j", (kind, lags, ages) => {
+    ["stopped", [7, 7, 7], { isRead: false }],
+    ["steady", [1, 1, 1], { lagMs: 0 }],
+  ])("is %s for %j over a minute, with %j", (kind, lags, progress) => {
     const readings = lags.map((lag, index) => ({ timeMs: index * 30_000, lag }));
-    expect(trendOf(readings, ages)).toEqual({ kind });
+    expect(trendOf(readings, { ...read, ...progress })).toEqual({ kind });
   });
 
   test("forgets an old burst", () => {

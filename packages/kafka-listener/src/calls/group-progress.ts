@@ -1,7 +1,8 @@
 import { type Failure, failure, isFailure, quoted, sleep } from "@sordini/base";
 import { noSuchGroup, readAssignment } from "@sordini/coordinators";
 import { groupResource, topicResource } from "@sordini/metadata";
-import type { CallRequest, GroupPositions } from "@sordini/model/calls";
+import { decodeCommitNote } from "@sordini/model";
+import type { CallRequest, GroupPositions, TimedCommit } from "@sordini/model/calls";
 import { assignmentBytesPerTickMax } from "../limits.ts";
 import { resultAt } from "../translate/outcome.ts";
 import type { Scope } from "./scope.ts";
@@ -82,6 +83,15 @@ async function commitsOf(
   if (failed !== undefined) return failed;
   return fetched.flatMap(({ topic, partition, committed }) => {
     if (!committed || committed.offset < 0) return [];
-    return { topic, partition, offset: committed.offset, committedAtMs: committed.committedAt };
+    const { offset, committedAt: committedAtMs } = committed;
+    return { topic, partition, offset, committedAtMs, keys: keysOf(committed) };
   });
+}
+
+function keysOf({ offset, metadata }: { offset: number; metadata: string }): TimedCommit["keys"] {
+  // Few notes have this field, and a group may have thousands that are costly to decode.
+  const note = metadata.includes('"held":') ? decodeCommitNote(metadata) : null;
+  if (note?.held === undefined || note.offset !== offset) return undefined;
+  const { frontier, waitingKeys, idleMs } = note.held;
+  return { frontier, waitingKeys, idleMs };
 }

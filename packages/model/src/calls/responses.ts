@@ -4,7 +4,15 @@ import type { EventPage, RecordedEvent } from "../events/index.ts";
 
 export type BacklogResult =
   | Failure
-  | { readonly logStart: Offset; readonly highWatermark: Offset; readonly ageMs: Millis | null };
+  | {
+      readonly logStart: Offset;
+      readonly highWatermark: Offset;
+      readonly ageMs: Millis | null;
+      /** The offset of the next record that a consumer gets. Absent if it is not known exactly. */
+      readonly recordOffset?: Offset;
+      /** True if an open transaction hides that record from consumers of committed records. */
+      readonly isBehindTransaction?: boolean;
+    };
 
 /** Each part can fail on its own. */
 export interface GroupPositions {
@@ -18,6 +26,14 @@ export interface TimedCommit {
   readonly offset: Offset;
   /** By the coordinator's wall clock, or 0 if it is unknown. */
   readonly committedAtMs: Millis;
+  /** What a consumer with `orderBy: "key"` has noted in the commit. See `KeyProgress`. */
+  readonly keys?:
+    | {
+        readonly frontier: Offset;
+        readonly waitingKeys: number;
+        readonly idleMs?: Millis | undefined;
+      }
+    | undefined;
 }
 
 export interface EventPages {

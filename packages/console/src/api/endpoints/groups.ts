@@ -1,7 +1,7 @@
 import type { GroupLag, GroupReset } from "@sordini/client";
 import * as v from "valibot";
 import { change, query } from "../endpoint.ts";
-import { position, selection, toSources } from "../inputs.ts";
+import { position, selection, toSources, wholeNumber } from "../inputs.ts";
 
 const ofGroup = v.object({ group: v.string() });
 
@@ -12,6 +12,19 @@ const reset = v.object({
   to: v.union([position, v.strictObject({ shiftBy: v.pipe(v.number(), v.safeInteger()) })]),
   /** Null selects every partition that has a committed offset. */
   topics: v.nullable(selections),
+});
+
+/** The rows of a preview. Its target is not resolved again, because records may have arrived. */
+const confirmedReset = v.object({
+  group: v.string(),
+  offsets: v.array(
+    v.object({
+      topic: v.string(),
+      partition: wholeNumber,
+      offset: wholeNumber,
+      expectedOffset: v.nullable(wholeNumber),
+    }),
+  ),
 });
 
 const rebalanceEventsMax = 20;
@@ -42,8 +55,8 @@ export const groupEndpoints = {
     admin.resetGroupOffsets(input.group, toReset(input), { validateOnly: true }),
   ),
 
-  "groups.reset": change(reset, (input, { admin }) =>
-    admin.resetGroupOffsets(input.group, toReset(input)),
+  "groups.reset": change(confirmedReset, ({ group, offsets }, { admin }) =>
+    admin.resetGroupOffsets(group, { offsets }),
   ),
 
   "groups.deleteOffsets": change(

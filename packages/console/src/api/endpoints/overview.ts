@@ -2,8 +2,7 @@ import { formatEndpoint } from "@sordini/base";
 import { appsAmong, isInternalTopic, isNamedAfterApp } from "@sordini/model/internal-topics";
 import * as v from "valibot";
 import { query } from "../endpoint.ts";
-
-const laggingGroupsMax = 5;
+import { rankGroups } from "../lagging-groups.ts";
 
 // These queries are separate, so that one that is denied or slow does not hide the others.
 export const overviewEndpoints = {
@@ -26,12 +25,7 @@ export const overviewEndpoints = {
     };
   }),
 
-  "overview.lag": query(v.object({}), async (_, { admin }) => {
-    const { groups, warnings } = await admin.summarizeGroups();
-    const worst = groups
-      .filter(({ lag }) => lag !== null && lag > 0)
-      .sort((a, b) => (b.lagMs ?? 0) - (a.lagMs ?? 0) || (b.lag ?? 0) - (a.lag ?? 0))
-      .slice(0, laggingGroupsMax);
-    return { groups: groups.length, worst, warnings };
-  }),
+  "overview.lag": query(v.object({}), async (_, { admin }) =>
+    rankGroups(await admin.summarizeGroups()),
+  ),
 };

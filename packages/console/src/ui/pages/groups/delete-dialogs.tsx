@@ -1,4 +1,4 @@
-import { ChangeDialog } from "../../components/index.ts";
+import { ChangeDialog, Notice } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
 import { cli } from "../../text/cli.ts";
@@ -15,18 +15,36 @@ interface Props {
 
 export function DeleteOffsetsDialog({ group, onClose }: Props) {
   const { fields, selections } = usePartitionChoice(group, { chooseAll: false });
+  const committed = group.partitions.filter(
+    ({ topic, partition, offset }) =>
+      offset !== null &&
+      selections?.some(
+        (each) =>
+          each.topic === topic &&
+          (each.partitions.length === 0 || each.partitions.includes(partition)),
+      ),
+  );
+  // The request names the offsets that the dialog has counted, and none that is committed later.
+  const topics = Array.from(
+    Map.groupBy(committed, ({ topic }) => topic),
+    ([topic, rows]) => {
+      return { topic, partitions: rows.map(({ partition }) => partition) };
+    },
+  );
   return (
     <ChangeDialog
       title="Delete offsets"
       action="Delete offsets"
       endpoint="groups.deleteOffsets"
-      input={selections && { group: group.group, topics: selections }}
+      input={topics.length > 0 ? { group: group.group, topics } : null}
       command={cli("group delete-offsets", [group.group], {
         topic: selections?.map(selectionArgument) ?? "TOPIC",
       })}
       warning={
-        "The group loses its position in these partitions. Its consumers then start where " +
-        "their own settings say, so they may skip or repeat records."
+        committed.length === 0
+          ? undefined
+          : `The group loses its position in ${formatCount(committed.length, "partition")}. Its ` +
+            "consumers then start where their own settings say, so they may skip or repeat records."
       }
       success={(deleted) => `Deleted ${formatCount(deleted.length, "offset")}.`}
       onClose={onClose}
@@ -36,6 +54,9 @@ export function DeleteOffsetsDialog({ group, onClose }: Props) {
         rule="You can delete only the offsets of topics that no member subscribes to."
       />
       {fields}
+      {selections && committed.length === 0 && (
+        <Notice>The group has no committed offset in these partitions.</Notice>
+      )}
     </ChangeDialog>
   );
 }

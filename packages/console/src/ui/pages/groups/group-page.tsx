@@ -1,3 +1,4 @@
+import { firstRemaining, needsAttention } from "@sordini/model/group-progress";
 import { Eraser, History, Trash2 } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { isSordini } from "../../client/features.ts";
@@ -16,6 +17,7 @@ import {
   Stat,
   Stats,
   Table,
+  Unknown,
   Warnings,
 } from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
@@ -24,6 +26,7 @@ import { DeleteGroupDialog, DeleteOffsetsDialog } from "./delete-dialogs.tsx";
 import {
   BehindBadge,
   formatTimeLag,
+  Lag,
   LagChart,
   lagColumns,
   readingsOf,
@@ -33,6 +36,7 @@ import {
 } from "./lag.tsx";
 import { Members } from "./members.tsx";
 import { type Group, type PartitionLag, timeLag, totalLag } from "./model.ts";
+import { ProblemBadge, Problems } from "./problems.tsx";
 import { Rebalances } from "./rebalances.tsx";
 import { ResetDialog } from "./reset-dialog.tsx";
 import { isFarBehind, trendOf } from "./trend.ts";
@@ -52,8 +56,8 @@ export function GroupPage({ group }: ViewProps<"group">) {
       <QueryView query={query}>
         {(described) => (
           <>
+            <Problems problems={described.problems} />
             <Summary group={described} />
-            <WaitingKeys group={described} />
             <Partitions group={described} />
             <Members group={described} />
             {isSordini() && <Rebalances group={group} />}
@@ -96,28 +100,32 @@ function Actions({ group }: { group: Group }) {
   );
 }
 
-function Badges({ group: { state, partitions } }: { group: Group }) {
+function Badges({ group: { state, partitions, problems } }: { group: Group }) {
   const summary = { lag: totalLag(partitions), lagMs: timeLag(partitions) };
+  const problem = problems.find(needsAttention);
+  const isKnown = partitions.every(({ error }) => error === null);
   return (
     <>
-      <StateBadge state={state} isBehind={isFarBehind(summary)} />
+      <StateBadge state={state} isWell={isKnown && !problem && !isFarBehind(summary)} />
+      {problem && <ProblemBadge problem={problem} />}
       <BehindBadge {...summary} />
     </>
   );
 }
 
 function Summary({ group }: { group: Group }) {
-  const { partitions, members, type, assignor } = group;
+  const { partitions, problems, members, type, assignor } = group;
   const lag = totalLag(partitions);
   // A total that lacks a partition would look as if the group had caught up.
   const isComplete = partitions.every(({ error }) => error === null);
   const hour = useLastHour({ of: "lag", group: group.group });
   const readings = readingsOf(hour, { group: group.group, lag: isComplete ? lag : null });
   const [commitAgeMs] = partitions.flatMap((each) => each.commitAgeMs ?? []).sort((a, b) => a - b);
-  const trend = trendOf(readings, { lagMs: timeLag(partitions), commitAgeMs });
-  // A partition without a committed offset has an unknown lag, unless it has never had a record.
-  const isPartial =
-    lag !== null && partitions.some((each) => each.lag === null && each.endOffset !== 0);
+  const trend = trendOf(readings, {
+    lagMs: timeLag(partitions),
+    problems,
+    isRead: members.length > 0,
+  });
   const lastCommit =
     commitAgeMs === undefined ? "No commit yet" : `Last commit ${formatAge(commitAgeMs)}`;
   // Kafka does not report the time of a commit.
@@ -128,13 +136,13 @@ function Summary({ group }: { group: Group }) {
       <Stats>
         <Stat
           label="Lag"
-          value={formatNumber(lag) + (isPartial ? "+" : "")}
+          value={isComplete ? <Lag lag={lag} problems={problems} /> : <Unknown />}
           detail="Unread records"
         />
         {isSordini() && (
           <Stat
             label="Time lag"
-            value={formatTimeLag(timeLag(partitions))}
+            value={isComplete ? formatTimeLag(timeLag(partitions)) : <Unknown />}
             detail="Age of the oldest unread record"
           />
         )}
@@ -150,45 +158,17 @@ function Summary({ group }: { group: Group }) {
   );
 }
 
-/** The lag excludes deleted records, so the link also works if retention has passed the commit. */
-function oldestRecordLink({ topic, partition, offset, endOffset, lag }: PartitionLag): string {
-  const oldest = endOffset !== null && lag !== null ? endOffset - lag : offset;
-  return link("topicMessages", { topic, partition, record: `${partition}-${oldest}` });
-}
-
-function WaitingKeys({ group: { partitions } }: { group: Group }) {
-  const rows = partitions.filter(({ waitingKeys = 0 }) => waitingKeys > 0);
-  if (rows.length === 0) return null;
-  return (
-    <Card title="Waiting keys" flush>
-      <Table
-        label="Waiting keys"
-        rows={rows}
-        columns={keyColumns}
-        empty={null}
-        rowKey={partitionName}
-      />
-    </Card>
-  );
-}
-
-const keyColumns: readonly Column<PartitionLag>[] = [
-  { id: "partition", header: "Partition", cell: partitionName },
-  numberColumn("Keys", (row) => row.waitingKeys ?? null),
-  numberColumn("Others have reached", (row) => row.frontier ?? null, {
-    width: 180,
-    optional: true,
-  }),
-  {
-    id: "record",
-    header: "Oldest unfinished",
-    width: 160,
-    align: "end",
-    cell: (row) => <a href={oldestRecordLink(row)}>Show record</a>,
-  },
-];
-
-function Partitions({ group: { partitions } }: { group: Group }) {
+function Partitions({ group: { partitions, problems } }: { group: Group }) {
+  const problemsIn = Map.groupBy(problems, partitionName);
+  const progressOf = (row: PartitionLag) => {
+    const ofRow = problemsIn.get(partitionName(row)) ?? [];
+    return {
+      lagMs: row.lagMs,
+      problems: ofRow,
+      isChecked: row.error === null,
+      isRead: row.memberId !== null,
+    };
+  };
   const historyOf = useLagHistory(partitions, partitionName);
   const failed = partitions.find(({ error }) => error !== null);
   const empty = (
@@ -204,7 +184,7 @@ function Partitions({ group: { partitions } }: { group: Group }) {
       <Table
         label="Partitions"
         rows={partitions}
-        columns={[...columns, ...lagColumns(historyOf)]}
+        columns={[...columns, ...lagColumns(historyOf, progressOf)]}
         rowKey={partitionName}
         empty={empty}
       />
@@ -217,21 +197,14 @@ const columns: readonly Column<PartitionLag>[] = [
     id: "topic",
     header: "Topic",
     sortBy: ({ topic }) => topic,
-    cell: ({ topic, partition }) => (
-      <a href={link("topicMessages", { topic, partition })}>{topic}</a>
-    ),
+    // The records of a partition with a lag are listed from the oldest unfinished one.
+    cell: (row) => {
+      const { topic, partition, lag } = row;
+      const offset = lag ? firstRemaining(row) : undefined;
+      return <a href={link("topicMessages", { topic, partition, offset })}>{topic}</a>;
+    },
   },
   numberColumn("Partition", (row) => row.partition, { width: 84 }),
-  {
-    ...numberColumn<PartitionLag>("Committed", (row) => row.offset, { width: 120, wideOnly: true }),
-    cell: (row) =>
-      row.lag ? (
-        <a href={oldestRecordLink(row)} title="Show the oldest unfinished record">
-          {formatNumber(row.offset)}
-        </a>
-      ) : (
-        formatNumber(row.offset)
-      ),
-  },
+  numberColumn("Committed", (row) => row.offset, { width: 120, wideOnly: true }),
   numberColumn("End offset", (row) => row.endOffset, { width: 120, wideOnly: true }),
 ];

@@ -1,4 +1,5 @@
 import type { GroupState, LagSummary } from "@sordini/client";
+import { type GroupProblem, isLagPartial, type LagReading } from "@sordini/model/group-progress";
 import { useMemo } from "preact/hooks";
 import { useHistory, type useLastHour } from "../../client/history.ts";
 import {
@@ -10,9 +11,10 @@ import {
   QueryView,
   Sparkline,
   type Tone,
+  Unknown,
 } from "../../components/index.ts";
-import { formatCompact, formatDuration, unknownValue } from "../../text/format.ts";
-import { isFarBehind, type LagReading, type Trend, trendOf } from "./trend.ts";
+import { formatCompact, formatDuration, formatNumber, unknownValue } from "../../text/format.ts";
+import { isFarBehind, type Progress, type Trend, trendOf } from "./trend.ts";
 import "./groups.css";
 
 const historyLength = 40;
@@ -54,10 +56,11 @@ export function LagChart({ group, hour }: { group: string; hour: LastHour }) {
 /** The columns for the lag in records, the lag in time, and the trend. */
 export function lagColumns<Row extends LagSummary>(
   historyOf: (row: Row) => LagReading[],
+  progressOf: (row: Row) => Progress & { readonly isChecked: boolean },
 ): Column<Row>[] {
   const trendCell = (row: Row) => {
     const readings = historyOf(row);
-    const trend = trendOf(readings, row);
+    const trend = trendOf(readings, progressOf(row));
     if (trend.kind === "unknown") return <TrendBadge trend={trend} />;
     return (
       <div class="groups-trend">
@@ -69,8 +72,15 @@ export function lagColumns<Row extends LagSummary>(
       </div>
     );
   };
+  const lagCell = (row: Row) => {
+    const { problems, isChecked } = progressOf(row);
+    return row.lag === null && !isChecked ? <Unknown /> : <Lag lag={row.lag} problems={problems} />;
+  };
   return [
-    numberColumn("Lag", (row) => row.lag),
+    {
+      ...numberColumn<Row>("Lag", (row) => row.lag),
+      cell: lagCell,
+    },
     numberColumn("Time lag", (row) => row.lagMs, {
       format: formatTimeLag,
       width: 112,
@@ -79,6 +89,17 @@ export function lagColumns<Row extends LagSummary>(
     }),
     { id: "trend", header: "Trend", width: 212, optional: true, cell: trendCell },
   ];
+}
+
+/** Shows a lag. A plus means that a partition without a committed offset has more records. */
+export function Lag({ lag, problems }: { lag: number | null; problems: readonly GroupProblem[] }) {
+  if (!isLagPartial(problems)) return <>{formatNumber(lag)}</>;
+  const reason = "A partition has records but no committed offset.";
+  return lag === null ? (
+    <Unknown reason={reason} />
+  ) : (
+    <span title={reason}>{formatNumber(lag)}+</span>
+  );
 }
 
 export function formatTimeLag(lagMs: number | null): string {
@@ -91,6 +112,7 @@ const trends = {
   catchingUp: { tone: "info", label: "Catching up" },
   steady: { tone: "neutral", label: "Steady" },
   stalled: { tone: "warning", label: "Stalled" },
+  stopped: { tone: "neutral", label: "No consumer" },
   fallingBehind: { tone: "warning", label: "Falling behind" },
 } as const;
 
@@ -114,9 +136,9 @@ export function BehindBadge({ lag, lagMs }: LagSummary) {
   return <Badge tone="warning">{amount} behind</Badge>;
 }
 
-/** "Stable" describes only the membership, so it is not green for a group that is far behind. */
-export function StateBadge({ state, isBehind }: { state: GroupState; isBehind?: boolean }) {
+/** "Stable" describes only the membership, so it is green only for a group that is doing well. */
+export function StateBadge({ state, isWell }: { state: GroupState; isWell: boolean }) {
   // A newer broker may report a state that this page does not know.
   const { tone, label } = states[state] ?? { tone: "neutral", label: state };
-  return <Badge tone={isBehind && tone === "success" ? "neutral" : tone}>{label}</Badge>;
+  return <Badge tone={!isWell && tone === "success" ? "neutral" : tone}>{label}</Badge>;
 }

@@ -1,4 +1,5 @@
 import type { ResetOffset } from "@sordini/client";
+import { effectOf, explainReset } from "@sordini/model/group-progress";
 import { useState } from "preact/hooks";
 import type { Input } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
@@ -25,7 +26,7 @@ import { ActiveNotice } from "./active-notice.tsx";
 import type { Group } from "./model.ts";
 import { usePartitionChoice } from "./partition-choice.tsx";
 
-type Target = Input<"groups.reset">["to"];
+type Target = Input<"groups.previewReset">["to"];
 
 const kinds = [
   { value: "earliest", label: "Earliest" },
@@ -34,6 +35,9 @@ const kinds = [
   { value: "shift", label: "Shift" },
   { value: "offset", label: "Offset" },
 ] as const;
+
+/** A table that wraps its text renders all of its rows. */
+const wrappedRowsMax = 100;
 
 type Kind = (typeof kinds)[number]["value"];
 
@@ -62,7 +66,8 @@ export function ResetDialog({ group, onClose }: { group: Group; onClose: () => v
   const topics = kind === "shift" && isEverything ? null : selections;
   const isReady = to !== null && selections !== null && group.members.length === 0;
   const input = isReady ? { group: group.group, to, topics } : null;
-  const preview = useQuery("groups.previewReset", input);
+  // The plan must not change while the user reads it. It is made again after a failed reset.
+  const preview = useQuery("groups.previewReset", input, { refreshMs: null });
   const plan = preview.error ? undefined : preview.data;
   const valueField = valueFields[kind];
   return (
@@ -70,13 +75,15 @@ export function ResetDialog({ group, onClose }: { group: Group; onClose: () => v
       title="Reset offsets"
       action="Reset offsets"
       endpoint="groups.reset"
-      input={plan ? input : null}
+      input={plan ? { group: group.group, offsets: plan.map(toConfirmed) } : null}
       command={cli("group reset", [group.group], {
         ...targetFlags(to),
         topic: topics?.map(selectionArgument),
       })}
-      warning={plan && describeEffect(plan)}
-      success={(offsets) => `Reset ${formatCount(offsets.length, "offset")}.`}
+      warning={plan && explainReset(plan)}
+      success={(offsets) =>
+        `Reset ${formatCount(offsets.length, "offset")}. ${explainReset(offsets)}`
+      }
       onClose={onClose}
       wide
     >
@@ -110,6 +117,7 @@ export function ResetDialog({ group, onClose }: { group: Group; onClose: () => v
             rowKey={partitionName}
             urlPrefix="preview-"
             empty={null}
+            wrap={plan.length <= wrappedRowsMax}
           />
         </Card>
       )}
@@ -130,34 +138,21 @@ function targetFlags(to: Target | null): CliFlags {
   return { to: positionArgument(to) };
 }
 
-/** The distance counts offsets, so it includes transaction markers and deleted records. */
-function distanceOf({ offset, previousOffset }: ResetOffset): number {
-  return offset - (previousOffset ?? offset);
-}
-
-/** A reset also forgets what `orderBy: "key"` has finished beyond the committed offset. */
-function repeatsOf({ offset, previousOffset, previousFrontier }: ResetOffset): number {
-  return Math.max(0, (previousFrontier ?? previousOffset ?? offset) - offset);
-}
-
-function describeEffect(plan: readonly ResetOffset[]): string {
-  const distances = plan.map(distanceOf);
-  const skipped = distances.reduce((sum, distance) => sum + Math.max(0, distance), 0);
-  const repeated = plan.reduce((sum, row) => sum + repeatsOf(row), 0);
-  const effects = [
-    skipped > 0 && `skip up to ${formatCount(skipped, "record")}`,
-    repeated > 0 && `read up to ${formatCount(repeated, "record")} again`,
-  ].filter(Boolean);
-  if (effects.length === 0) return "No committed offset will change.";
-  return `The group will ${effects.join(" and ")}.`;
+function toConfirmed({ topic, partition, offset, previousOffset }: ResetOffset) {
+  return { topic, partition, offset, expectedOffset: previousOffset };
 }
 
 function effectCell(row: ResetOffset): string {
-  if (row.previousOffset === null) return "First commit";
-  const [distance, repeats] = [distanceOf(row), repeatsOf(row)];
-  if (distance <= 0) return repeats === 0 ? "No change" : `Repeats ${formatNumber(repeats)}`;
-  const skips = `Skips ${formatNumber(distance)}`;
-  return repeats === 0 ? skips : `${skips}, repeats ${formatNumber(repeats)}`;
+  const { skipped, repeated, lost } = effectOf([row]);
+  const text = [
+    row.previousOffset === null && "first commit",
+    skipped > 0 && `skips ${formatNumber(skipped)}`,
+    repeated > 0 && `repeats ${formatNumber(repeated)}`,
+    lost > 0 && `${formatNumber(lost)} already deleted`,
+  ]
+    .filter(Boolean)
+    .join(", ");
+  return text === "" ? "No change" : text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 const columns: readonly Column<ResetOffset>[] = [

@@ -1,13 +1,14 @@
 import type { LagSummary } from "@sordini/client";
-
-export interface LagReading {
-  readonly timeMs: number;
-  /** Null if the lag was unknown. */
-  readonly lag: number | null;
-}
+import {
+  type GroupProblem,
+  hasStoodStill,
+  isLagPartial,
+  type LagReading,
+  needsAttention,
+} from "@sordini/model/group-progress";
 
 export type Trend =
-  | { readonly kind: "unknown" | "caughtUp" | "steady" | "stalled" | "fallingBehind" }
+  | { readonly kind: "unknown" | "caughtUp" | "steady" | "stalled" | "stopped" | "fallingBehind" }
   | { readonly kind: "catchingUp"; readonly timeLeftMs: number };
 
 const behindFromMs = 60_000;
@@ -18,20 +19,12 @@ export function isFarBehind({ lag, lagMs }: LagSummary): boolean {
   return lagMs === null ? (lag ?? 0) >= behindFromRecords : lagMs >= behindFromMs;
 }
 
-/** The ages of the oldest unread record and of the last commit. Kafka reports neither. */
-interface Ages {
-  readonly lagMs?: number | null;
-  readonly commitAgeMs?: number | null | undefined;
-}
-
-/** Whether a record has waited for a minute, in which there was no commit or no change of lag. */
-function isStalled(readings: readonly LagReading[], { lagMs, commitAgeMs }: Ages): boolean {
-  if ((lagMs ?? Infinity) < behindFromMs) return false;
-  if (lagMs && (commitAgeMs ?? 0) >= behindFromMs) return true;
-  // Commits alone prove no progress, because many clients commit the same offset again.
-  const last = readings.at(-1);
-  const first = readings[readings.findLastIndex(({ lag }) => lag !== last?.lag) + 1];
-  return (last?.timeMs ?? 0) - (first?.timeMs ?? 0) >= behindFromMs;
+/** What the SDK reports about a group or one of its partitions. */
+export interface Progress {
+  readonly lagMs: number | null;
+  readonly problems: readonly GroupProblem[];
+  /** Whether a member reads the records. Null if that is unknown. */
+  readonly isRead: boolean | null;
 }
 
 const readingsMin = 3;
@@ -41,10 +34,17 @@ const readingsMax = 12;
  * Returns the trend of the lag. The lag of a healthy consumer rises and drops with each commit, so
  * it counts as a trend only if the later readings all lie on one side of the earlier ones.
  */
-export function trendOf(readings: readonly LagReading[], ages: Ages = {}): Trend {
+export function trendOf(readings: readonly LagReading[], progress: Progress): Trend {
+  const { lagMs, problems, isRead } = progress;
   const latestLag = readings.at(-1)?.lag ?? null;
-  if (latestLag === 0) return { kind: "caughtUp" };
-  if (latestLag !== null && isStalled(readings, ages)) return { kind: "stalled" };
+  if (problems.some(({ kind }) => kind === "stalled")) return { kind: "stalled" };
+  if (latestLag === 0) {
+    const isUncertain = isLagPartial(problems) || problems.some(needsAttention);
+    return { kind: isUncertain ? "unknown" : "caughtUp" };
+  }
+  if (latestLag !== null && isRead === false) return { kind: "stopped" };
+  // Without the age of a record, as on Kafka, the SDK cannot find a stall, but the readings can.
+  if (isRead === true && lagMs === null && hasStoodStill(readings)) return { kind: "stalled" };
   const known = readings
     .slice(-readingsMax)
     .flatMap(({ timeMs, lag }) => (lag === null ? [] : [{ timeMs, lag }]));

@@ -4,6 +4,7 @@ import { link } from "../../routing/links.ts";
 import { cli, withInput } from "../../text/cli.ts";
 import { formatNumber, unknownValue } from "../../text/format.ts";
 import { Health } from "./health.tsx";
+import { StuckGroups } from "./stuck-groups.tsx";
 import { Traffic } from "./traffic.tsx";
 import { Apps, Queues } from "./workloads.tsx";
 import { WorstLag } from "./worst-lag.tsx";
@@ -16,6 +17,7 @@ export function OverviewPage() {
   return (
     <Page title="Overview">
       <Health />
+      <StuckGroups query={lag} />
       <Stats>
         <Stat
           label="Brokers up"

@@ -1,5 +1,5 @@
 import type { GroupSummary } from "@sordini/client";
-import { CircleCheck, Users } from "lucide-preact";
+import { CircleCheck, CircleHelp, Users } from "lucide-preact";
 import type { Output } from "../../client/calls.ts";
 import type { Query } from "../../client/hooks.ts";
 import {
@@ -9,11 +9,10 @@ import {
   LinkButton,
   QueryView,
   Table,
-  Warnings,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { formatAge, formatNumber, groupName } from "../../text/format.ts";
-import { formatTimeLag } from "../groups/lag.tsx";
+import { formatTimeLag, Lag } from "../groups/lag.tsx";
 
 const lagColumns: readonly Column<GroupSummary>[] = [
   {
@@ -38,7 +37,13 @@ const lagColumns: readonly Column<GroupSummary>[] = [
     optional: true,
     cell: ({ commitAgeMs }) => formatAge(commitAgeMs),
   },
-  { id: "lag", header: "Lag", width: 100, align: "end", cell: ({ lag }) => formatNumber(lag) },
+  {
+    id: "lag",
+    header: "Lag",
+    width: 100,
+    align: "end",
+    cell: ({ lag, problems }) => <Lag lag={lag} problems={problems} />,
+  },
   {
     id: "behind",
     header: "Time lag",
@@ -58,24 +63,29 @@ export function WorstLag({ query }: { query: Query<Output<"overview.lag">> }) {
   return (
     <Card title="Worst lag" actions={action} flush>
       <QueryView query={query}>
-        {({ groups, worst, warnings }) => (
-          <>
-            <Warnings sentences={warnings} />
-            <Table
-              label="Lagging groups"
-              rows={worst}
-              columns={lagColumns}
-              rowKey={({ group }) => group}
-              empty={warnings.length === 0 && <NoLag hasGroups={groups > 0} />}
-            />
-          </>
+        {({ groups, worst, hasUncounted, warnings }) => (
+          <Table
+            label="Lagging groups"
+            rows={worst}
+            columns={lagColumns}
+            rowKey={({ group }) => group}
+            incomplete={warnings}
+            empty={<NoLag hasGroups={groups !== 0} hasUncounted={hasUncounted} />}
+          />
         )}
       </QueryView>
     </Card>
   );
 }
 
-function NoLag({ hasGroups }: { hasGroups: boolean }) {
+function NoLag({ hasGroups, hasUncounted }: { hasGroups: boolean; hasUncounted: boolean }) {
+  if (hasUncounted) {
+    return (
+      <EmptyState title="The lag of some groups is unknown" icon={CircleHelp}>
+        They have no committed offset in a partition that has records.
+      </EmptyState>
+    );
+  }
   if (hasGroups) return <EmptyState title="No group is behind" icon={CircleCheck} />;
   return (
     <EmptyState title="No groups" icon={Users}>

@@ -1,6 +1,6 @@
 import { Users } from "lucide-preact";
 import { useQuery } from "../../client/hooks.ts";
-import { Card, EmptyState, QueryView } from "../../components/index.ts";
+import { Card, EmptyState, QueryView, Warnings } from "../../components/index.ts";
 import type { ViewProps } from "../../routing/links.ts";
 import { GroupTable } from "../groups/group-table.tsx";
 import { QueueTable } from "../queues/queue-table.tsx";
@@ -9,8 +9,9 @@ import { TopicPage } from "./topic-page.tsx";
 export function TopicGroupsPage({ topic }: ViewProps<"topicGroups">) {
   // The brokers describe every group to find those of one topic.
   const query = useQuery("topics.groups", { topic }, { refreshMs: 10_000 });
-  const listing = useQuery("queues.list", {}, { refreshMs: 10_000 }).data;
+  const { data: listing, error } = useQuery("queues.list", {}, { refreshMs: 10_000 });
   const queues = listing?.queues.filter(({ topics }) => topics.includes(topic)) ?? [];
+  const reasons = listing?.complete === false ? listing.warnings : [];
   const empty = (
     <EmptyState title="No consumer group reads this topic" icon={Users}>
       A group appears here once it has an assignment or an offset, if you may describe it.
@@ -18,6 +19,7 @@ export function TopicGroupsPage({ topic }: ViewProps<"topicGroups">) {
   );
   return (
     <TopicPage topic={topic}>
+      <Warnings sentences={error ? [`The queues are unknown: ${error.message}`] : reasons} />
       {queues.length > 0 && (
         <Card title="Queues" flush>
           <QueueTable queues={queues} urlPrefix="queues-" />

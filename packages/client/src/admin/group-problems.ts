@@ -1,0 +1,142 @@
+import {
+  findProblems,
+  type GroupProblem,
+  type LagReading,
+  needsReadings,
+} from "@sordini/model/group-progress";
+import { historyAgesMs, mergeHistory } from "@sordini/model/history";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
+import type { SordiniError } from "../errors.ts";
+import type { TopicPartition } from "../types/topic.ts";
+import { type Backlog, measureBacklogs } from "./backlogs.ts";
+import { settled } from "./items.ts";
+import { surveyCall } from "./survey.ts";
+import { listTransactions } from "./transactions.ts";
+
+/** A group's state in a partition, as its coordinator reports it. */
+export interface GroupPosition extends TopicPartition {
+  readonly offset: number | null;
+  readonly commitAgeMs: number | null;
+  readonly isAssigned: boolean;
+  readonly frontier?: number;
+  readonly waitingKeys?: number;
+}
+
+/** A stored offset. Its time is 0 if it is unknown, as it is on Kafka. */
+interface Commit {
+  readonly offset: number;
+  readonly committedAtMs: number;
+  readonly keys?:
+    | {
+        readonly frontier: number;
+        readonly waitingKeys: number;
+        readonly idleMs?: number | undefined;
+      }
+    | undefined;
+}
+
+/** Converts a commit. One that only records the retries of a waiting key is no progress. */
+export function progressOf({ runtime }: LeadersContext, commit: Commit | undefined) {
+  if (commit === undefined) return { offset: null, commitAgeMs: null };
+  const { offset, committedAtMs, keys } = commit;
+  const ageMs = Math.max(0, runtime.clock.wallMs() - committedAtMs) + (keys?.idleMs ?? 0);
+  return {
+    offset,
+    commitAgeMs: committedAtMs > 0 ? ageMs : null,
+    ...(keys && { frontier: keys.frontier, waitingKeys: keys.waitingKeys }),
+  };
+}
+
+/** What the leaders report about one group's partitions. */
+export interface Examination {
+  readonly problems: readonly GroupProblem[];
+  /** Why the backlogs of some partitions are unknown. */
+  readonly errors: readonly SordiniError[];
+  /** Without a committed offset, a backlog is the whole log. */
+  backlogOf(position: GroupPosition): Backlog;
+}
+
+/**
+ * Measures the backlogs of groups and finds their problems, in all partitions of the topics in
+ * which they have a position. Returns one result for each group.
+ */
+export async function examineGroups(
+  callerContext: LeadersContext,
+  groups: readonly { readonly group: string; readonly positions: readonly GroupPosition[] }[],
+): Promise<Examination[]> {
+  const context = { ...callerContext, isSurvey: true };
+  const { metadata } = context;
+  if (metadata.isOld) await metadata.tryRefresh();
+  await metadata.include(groups.flatMap(({ positions }) => positions));
+  const completed = groups.map(({ positions }) => withOtherPartitions(context, positions));
+  const toQuery = ({ topic, partition, offset }: GroupPosition) => {
+    return { topic, partition, offset: offset ?? 0 };
+  };
+  const measured = await measureBacklogs(context, completed.flat().map(toQuery));
+  const backlogOf = (position: GroupPosition) => measured(toQuery(position));
+  const progress = completed.map((positions) =>
+    positions.map((each) => ({ ...each, ...backlogOf(each) })),
+  );
+  const readings = progress.some(needsReadings) ? await readLagHistory(context) : null;
+  const found = groups.map(({ group }, index) => {
+    const partitions = progress[index] as (GroupPosition & Backlog)[];
+    const errors = partitions.flatMap(({ error }) => error ?? []);
+    return { problems: findProblems(partitions, readings?.get(group)), errors };
+  });
+  const isBlocked = found.some(({ problems }) => problems.some((each) => each.transaction));
+  const idsIn = isBlocked ? await findOpenTransactions(context) : null;
+  return found.map(({ problems, errors }) => ({
+    problems: problems.map((each) =>
+      each.transaction ? { ...each, transaction: { ids: idsIn?.(each) ?? null } } : each,
+    ),
+    errors,
+    backlogOf,
+  }));
+}
+
+function withOtherPartitions({ metadata }: LeadersContext, positions: readonly GroupPosition[]) {
+  const known = indexByPartition(positions);
+  const others = [...Map.groupBy(positions, ({ topic }) => topic)].flatMap(([topic, ofTopic]) => {
+    const isAssigned = ofTopic.some((each) => each.isAssigned);
+    // A topic that is missing from the metadata gets an error in the partitions that are known.
+    return (metadata.topic(topic)?.partitions ?? [])
+      .map(({ partition }) => ({ topic, partition, offset: null, commitAgeMs: null, isAssigned }))
+      .filter((each) => !known.has(partitionName(each)));
+  });
+  return [...positions, ...others];
+}
+
+/** Only brokers that serve the console keep a history. Without one, the commits alone decide. */
+async function readLagHistory({ brokers, metadata }: LeadersContext) {
+  const request = { of: "lag" } as const;
+  const call = { name: "describeHistory", request } as const;
+  const parts = await Promise.all(
+    metadata.addresses.map((each) => surveyCall(brokers, each, call)),
+  );
+  const known = parts.flatMap((part) => (part.error === null ? (part.value.series ?? []) : []));
+  const series = mergeHistory(request, known);
+  const agesMs = historyAgesMs(request);
+  return new Map<string, LagReading[]>(
+    series.map(({ name, values }) => [
+      name,
+      agesMs.map((ageMs, at) => ({ timeMs: -ageMs, lag: values[at] ?? null })),
+    ]),
+  );
+}
+
+/**
+ * Returns a lookup of the open transactions of a partition, oldest first. It returns null if they
+ * could not be listed, or if the user may not describe them.
+ */
+async function findOpenTransactions(context: LeadersContext) {
+  const states = ["Ongoing", "PrepareCommit", "PrepareAbort"] as const;
+  const listed = await settled("transactions", listTransactions(context, { states }));
+  if (listed.error !== null) return null;
+  const writes = listed.value
+    .toSorted((a, b) => (a.startedAtMs ?? Infinity) - (b.startedAtMs ?? Infinity))
+    .flatMap(({ transactionalId: id, partitions }) => partitions.map((each) => ({ ...each, id })));
+  const byPartition = Map.groupBy(writes, partitionName);
+  return (partition: TopicPartition) =>
+    byPartition.get(partitionName(partition))?.map(({ id }) => id) ?? null;
+}

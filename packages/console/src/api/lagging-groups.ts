@@ -1,0 +1,46 @@
+import type { GroupSummaries } from "@sordini/client";
+import {
+  compareProblems,
+  type GroupProblem,
+  isLagPartial,
+  needsAttention,
+  stalledFromMs,
+} from "@sordini/model/group-progress";
+
+const stuckGroupsMax = 10;
+const laggingGroupsMax = 5;
+
+/** Chooses the groups for the overview. The stuck ones have their own list, which comes first. */
+export function rankGroups({ groups, complete, warnings }: GroupSummaries) {
+  const stuck = groups
+    .flatMap(({ group, problems }) => {
+      const problem = problems.find(belongsOnOverview);
+      return problem === undefined ? [] : [{ group, problem }];
+    })
+    .sort((a, b) => compareProblems(a.problem, b.problem));
+  const worst = groups
+    .filter(({ lag }) => lag !== null && lag > 0)
+    .sort(
+      (a, b) =>
+        Number(a.members === 0) - Number(b.members === 0) ||
+        (b.lagMs ?? 0) - (a.lagMs ?? 0) ||
+        (b.lag ?? 0) - (a.lag ?? 0),
+    );
+  return {
+    /** Null if groups may be missing. */
+    groups: complete ? groups.length : null,
+    stuck: stuck.slice(0, stuckGroupsMax),
+    stuckCount: stuck.length,
+    worst: worst.slice(0, laggingGroupsMax),
+    /** Whether a group has records in a partition without a commit, which its lag leaves out. */
+    hasUncounted: groups.some(({ problems }) => isLagPartial(problems)),
+    warnings,
+  };
+}
+
+/** Every new group is without a commit for a few seconds. */
+function belongsOnOverview(problem: GroupProblem): boolean {
+  const { kind, ageMs } = problem;
+  if (kind === "neverCommitted" && ageMs !== null && ageMs < stalledFromMs) return false;
+  return needsAttention(problem);
+}

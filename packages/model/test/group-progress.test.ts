@@ -1,0 +1,81 @@
+import { expect, test } from "vitest";
+import {
+  effectOf,
+  explainReset,
+  findProblems,
+  needsAttention,
+  needsReadings,
+  type PartitionProgress,
+} from "../src/group-progress.ts";
+
+const healthy: PartitionProgress = {
+  topic: "orders",
+  partition: 0,
+  offset: 7,
+  endOffset: 10,
+  lag: 3,
+  lagMs: 100,
+  commitAgeMs: 100,
+  isAssigned: true,
+  recordOffset: 7,
+  isBehindTransaction: false,
+};
+const old = { lagMs: 60_000, commitAgeMs: 60_000 };
+const noCommit = { offset: null, commitAgeMs: null, lag: 10 };
+const keys = { waitingKeys: 2, frontier: 9 };
+
+test.each<[Partial<PartitionProgress>, string[]]>([
+  [{}, []],
+  [old, ["stalled!"]],
+  [{ ...old, isAssigned: false }, []],
+  [{ ...old, lagMs: 0 }, []],
+  [{ ...old, commitAgeMs: 0 }, []],
+  [{ lagMs: null, commitAgeMs: null }, []],
+  [keys, ["waitingKeys"]],
+  [{ ...keys, lagMs: 60_000 }, ["waitingKeys!"]],
+  [{ ...keys, ...old }, ["stalled!"]],
+  [noCommit, ["neverCommitted!"]],
+  [{ ...noCommit, lag: 0 }, []],
+  [{ ...noCommit, isAssigned: false }, ["uncommitted"]],
+  [{ ...noCommit, lag: null, endOffset: null }, ["uncommitted"]],
+  [{ lag: null, endOffset: null, lagMs: null }, []],
+  [{ ...old, offset: 2 }, ["stalled!", "deleted!"]],
+  [{ offset: 6 }, ["deleted"]],
+])("a partition with %j has the problems %j", (fields, expected) => {
+  const problems = findProblems([{ ...healthy, ...fields }]);
+  expect(problems.map((each) => each.kind + (needsAttention(each) ? "!" : ""))).toEqual(expected);
+});
+
+test("a partition without a commit is no alarm if the group commits in the topic", () => {
+  const problems = findProblems([healthy, { ...healthy, ...noCommit, partition: 1 }]);
+  expect(problems).toMatchObject([{ kind: "uncommitted", partition: 1, offset: 0, count: 10 }]);
+});
+
+test("commits that leave the lag unchanged for a minute are no progress", () => {
+  const partitions = [{ ...healthy, lagMs: 90_000 }];
+  const kindsAfter = (...lags: (number | null)[]) => {
+    const readings = lags.map((lag, index) => ({ timeMs: index * 30_000, lag }));
+    return findProblems(partitions, readings).map(({ kind }) => kind);
+  };
+  expect([needsReadings(partitions), needsReadings([healthy])]).toEqual([true, false]);
+  expect(kindsAfter(3, 3, 3)).toEqual(["stalled"]);
+  expect(kindsAfter(4, 3, 3)).toEqual([]);
+  expect(kindsAfter(3, null, 3)).toEqual([]);
+});
+
+test.each([
+  [{ previousOffset: null, startOffset: 20, offset: 120 }, [100, 0, 0]],
+  [{ previousOffset: null, startOffset: 20, offset: 20 }, [0, 0, 0]],
+  [{ previousOffset: 10, startOffset: 60, offset: 60 }, [0, 0, 50]],
+  [{ previousOffset: 10, startOffset: 60, offset: 70 }, [10, 0, 50]],
+  [{ previousOffset: 10, startOffset: 0, offset: 4 }, [0, 6, 0]],
+  [{ previousOffset: 10, previousFrontier: 30, startOffset: 0, offset: 11 }, [1, 19, 0]],
+])("the reset %j skips, repeats and has lost %j", (row, [skipped, repeated, lost]) => {
+  expect(effectOf([row])).toEqual({ skipped, repeated, lost });
+});
+
+test("a reset that changes nothing says so", () => {
+  expect(explainReset([{ previousOffset: 5, startOffset: 0, offset: 5 }])).toBe(
+    "The group will skip and repeat no records.",
+  );
+});
