@@ -162,3 +162,30 @@ test("text from a client is shortened", () => {
   node.log.record(rebalance("x".repeat(30_000)));
   expect(JSON.stringify(node.read().events).length).toBeLessThan(2_500);
 });
+
+test("internal topics do not use up the examples, and a topic's filter names each leader", () => {
+  const node = new Node();
+  for (const topic of ["__consumer_offsets", "payments", "orders"]) {
+    for (let partition = 0; partition < 3; partition++) {
+      node.log.record({ ...election(topic), partition, broker: partition + 3 });
+    }
+  }
+  node.log.flush();
+  const { events } = node.read();
+  const topics = events.map(({ topic }) => topic);
+  expect(topics).toEqual(["__consumer_offsets", "payments", "payments", "payments", undefined]);
+  const summary = restrictEvent(events.at(-1)!, ({ topic }) => topic === "orders");
+  expect(summary?.message).toBe(
+    "3 more partitions changed their leader because broker 2 was fenced (orders-0 is led by " +
+      "broker 3, orders-1 is led by broker 4, orders-2 is led by broker 5)",
+  );
+});
+
+test("a summary keeps a bounded number of partitions, and counts the others", () => {
+  const node = new Node();
+  for (let partition = 0; partition < 5_000; partition++) {
+    node.log.record({ ...election("orders"), partition, broker: 1 });
+  }
+  node.log.flush();
+  expect(node.lines.at(-1)).toMatch(/orders-34 is led by broker 1, 4965 more in orders\)$/);
+});

@@ -84,6 +84,7 @@ const subjectFields = {
   group: v.optional(v.string()),
   count: quantity,
 };
+const summarized = v.object({ partition: integer, broker: v.optional(integer) });
 const eventSchema = v.object({
   ...subjectFields,
   type: v.string(),
@@ -94,7 +95,7 @@ const eventSchema = v.object({
   timeMs: v.number(),
   partition: v.optional(integer),
   broker: v.optional(integer),
-  subjects: v.array(v.object(subjectFields)),
+  subjects: v.array(v.object({ ...subjectFields, partitions: v.optional(v.array(summarized)) })),
 });
 
 const readEvents = peerMethod<EventQuery, EventPage>({

@@ -67,8 +67,9 @@ function checkFilter(filter: EventFilter): void {
 function toEvent(event: RecordedEvent): ClusterEvent {
   const { timeMs, nodeId, type, level, message, count } = event;
   const { topic = null, partition = null, group = null, broker = null } = event;
-  const subjects = event.subjects.map((each) => {
-    return { topic: each.topic ?? null, group: each.group ?? null, count: each.count };
+  const subjects = event.subjects.map(({ partitions, ...each }) => {
+    const subject = { topic: each.topic ?? null, group: each.group ?? null, count: each.count };
+    return partitions === undefined ? subject : { ...subject, partitions };
   });
   return { timeMs, nodeId, type, level, message, topic, partition, group, broker, count, subjects };
 }

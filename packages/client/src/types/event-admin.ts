@@ -66,5 +66,10 @@ export interface ClusterEvent {
     readonly topic: string | null;
     readonly group: string | null;
     readonly count: number;
+    /** The first of these events, if they are about partitions, each with its `broker`. @beta */
+    readonly partitions?: readonly {
+      readonly partition: number;
+      readonly broker?: number | undefined;
+    }[];
   }[];
 }

@@ -9,7 +9,7 @@ import {
 } from "@sordini/base";
 import { type ClusterEvent, type EventSink, eventTypes } from "./event.ts";
 import { type EventPage, type EventQuery, RecentEvents } from "./recent-events.ts";
-import { Burst, type Summary, subjectKeyOf } from "./summary.ts";
+import { Burst, isInternal, type Summary, subjectKeyOf } from "./summary.ts";
 
 /** The limits on listed events apply to windows of this length. */
 export const eventWindowMs = 60_000;
@@ -29,6 +29,7 @@ export interface EventLogOptions {
 /** What the events of one type and cause have used up in the current window. */
 interface Usage {
   listed: number;
+  hasListedInternal: boolean;
   readonly listedBySubject: Map<string, number>;
   summaries: number;
 }
@@ -74,7 +75,12 @@ export class EventLog implements EventSink {
       this.#usage.clear();
       this.#windowEndMs = now + eventWindowMs;
     }
-    const usage = this.#usage.get(key) ?? { listed: 0, listedBySubject: new Map(), summaries: 0 };
+    const usage = this.#usage.get(key) ?? {
+      listed: 0,
+      hasListedInternal: false,
+      listedBySubject: new Map(),
+      summaries: 0,
+    };
     this.#usage.set(key, usage);
     return usage;
   }
@@ -108,7 +114,14 @@ export class EventLog implements EventSink {
 
 /** Returns whether the event is within the limits of its window, and counts it if so. */
 function tryToList(event: ClusterEvent, usage: Usage): boolean {
-  if (usage.listed >= eventTypes[event.type].listedMax) return false;
+  // The many partitions of the internal topics must not use up the examples.
+  const { listedMax } = eventTypes[event.type];
+  if (isInternal(event) && listedMax < listedPerSubjectMax) {
+    const isFirst = !usage.hasListedInternal;
+    usage.hasListedInternal = true;
+    return isFirst;
+  }
+  if (usage.listed >= listedMax) return false;
   const subject = subjectKeyOf(event);
   if (subject !== null) {
     const listed = usage.listedBySubject.get(subject) ?? 0;

@@ -87,7 +87,12 @@ export interface EventSink {
 /** The number of events in a summary that concern one topic or one group. */
 export interface SubjectCount extends EventSubject {
   readonly count: number;
+  /** The first few of these events, if they are about partitions. 1.0.0-rc.4 omits this. */
+  readonly partitions?: readonly SummarizedPartition[] | undefined;
 }
+
+/** What a summary keeps of an event about a partition. */
+export type SummarizedPartition = Pick<ClusterEvent, "broker"> & { readonly partition: number };
 
 /** An event, or the summary of a burst, as a node stores it. */
 export interface RecordedEvent extends ClusterEvent {
@@ -97,6 +102,6 @@ export interface RecordedEvent extends ClusterEvent {
   readonly level: EventTypeRow["level"];
   /** The number of events that this entry stands for. */
   readonly count: number;
-  /** The topics or groups of a summary, with the most frequent first. Otherwise it is empty. */
+  /** The topics or groups of a summary, most frequent first and internal last. Otherwise it is empty. */
   readonly subjects: readonly SubjectCount[];
 }

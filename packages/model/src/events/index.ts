@@ -1,4 +1,4 @@
 export * from "./event.ts";
 export * from "./event-log.ts";
 export * from "./recent-events.ts";
-export { restrictEvent } from "./summary.ts";
+export { describePartitions, restrictEvent } from "./summary.ts";

@@ -17,7 +17,7 @@ export interface EventQuery {
   readonly after: EventCursor | null;
   /** Skips the events before this wall-clock time. */
   readonly sinceMs: Millis;
-  /** The size of the page, in events plus the subjects of summaries. One event always fits. */
+  /** The size of the page, in events, subjects and their partitions. One event always fits. */
   readonly entriesMax: number;
 }
 
@@ -87,6 +87,7 @@ function firstPageOf(entries: readonly Entry[], entriesMax: number): readonly En
   let size = 0;
   for (const [index, { event }] of entries.entries()) {
     size += 1 + event.subjects.length;
+    for (const { partitions = [] } of event.subjects) size += partitions.length;
     if (size > entriesMax && index > 0) return entries.slice(0, index);
   }
   return entries;
