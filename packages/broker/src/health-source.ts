@@ -1,4 +1,5 @@
 import type { Resource } from "@sordini/metadata";
+import type { FindingSubject } from "@sordini/model";
 import {
   type BrokerReport,
   examplesMax,
@@ -47,13 +48,28 @@ export async function sampleItems<Item>(
   describe: (item: Item) => { readonly topic: string; readonly text: string } | false,
 ): Promise<Sample> {
   const examples: string[] = [];
+  const subjects: FindingSubject[] = [];
   let count = 0;
   for (const item of items) {
     const found = describe(item);
     if (found) count += 1;
-    if (found && examples.length < examplesMax && mayName(found.topic)) examples.push(found.text);
+    if (found && examples.length < examplesMax && mayName(found.topic)) {
+      examples.push(found.text);
+      subjects.push({ kind: "topic", name: found.topic });
+    }
     const paused = pause();
     if (paused !== undefined) await paused;
   }
-  return { count, examples };
+  return { count, examples, ...(subjects.length > 0 && { subjects }) };
+}
+
+/** A sample that is still being collected. */
+export interface GrowingSample {
+  count: number;
+  readonly examples: string[];
+  readonly subjects: FindingSubject[];
+}
+
+export function emptySample(): GrowingSample {
+  return { count: 0, examples: [], subjects: [] };
 }

@@ -24,7 +24,8 @@ export function collectVersions(nodes: ClusterNodes): Promise<NodeVersion[]> {
   const versions = allNodes(nodes).map(async (nodeId) => {
     const role = roleOf(nodes, nodeId);
     const response = await nodes.callPeer(readVersion, null, { nodeId, role, timeoutMs });
-    return { nodeId, version: isFailure(response) ? null : response.version };
+    const version = isFailure(response) ? null : response.version;
+    return { nodeId, version, isVoter: role === "controller" };
   });
   return Promise.all(versions);
 }

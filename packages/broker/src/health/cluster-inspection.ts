@@ -29,13 +29,19 @@ import {
   originalReplicas,
   type QuorumDescription,
   type QuorumReplica,
+  replicaCountOf,
   targetReplicas,
   topicByName,
 } from "@sordini/metadata";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
-import { type HealthScope, sampleItems } from "../health-source.ts";
+import {
+  emptySample,
+  type GrowingSample,
+  type HealthScope,
+  sampleItems,
+} from "../health-source.ts";
 import { controllerShortTimeoutMs, reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
 import type { CallPeer } from "../peer-calls.ts";
 import type { ClusterQuarantine } from "./cluster-quarantine.ts";
@@ -79,6 +85,9 @@ export async function inspectCluster(
     isFenced: !isLive(broker),
     degraded: broker.degraded ?? "",
     mode: brokerModeOf(image, broker.brokerId),
+    isDrained:
+      brokerModeOf(image, broker.brokerId) === "draining" &&
+      replicaCountOf(image, broker.brokerId) === 0,
     endpoint: core.view.endpointOf(broker.brokerId, request.listener),
   }));
   const selectedBrokerIds = selectBrokers(image, request);
@@ -215,7 +224,7 @@ async function groupPartitions(
   selectedBrokerIds: readonly NodeId[],
   { pause, mayName }: HealthScope,
 ): Promise<PartitionGroup[]> {
-  const groups = new Map<string, PartitionGroup & { count: number; examples: string[] }>();
+  const groups = new Map<string, PartitionGroup & GrowingSample>();
   for (const topic of view.topics()) {
     const { minInsyncReplicas } = view.topicConfig(topic.name);
     for (const state of view.partitionsOf(topic)) {
@@ -227,11 +236,12 @@ async function groupPartitions(
       if (isHealthy && !selectedBrokerIds.some((id) => state.replicas.includes(id))) continue;
       const replicas = originalReplicas(state).toSorted((a, b) => a - b);
       const key = `${hasLeader} ${replicas.join()} ${isr.join()} ${minIsr}`;
-      const group = groups.get(key) ?? { hasLeader, replicas, isr, minIsr, count: 0, examples: [] };
+      const group = groups.get(key) ?? { hasLeader, replicas, isr, minIsr, ...emptySample() };
       groups.set(key, group);
       group.count += 1;
       if (group.examples.length < examplesMax && mayName(topic.name)) {
         group.examples.push(`${topic.name}-${state.partition}`);
+        group.subjects.push({ kind: "topic", name: topic.name });
       }
     }
   }

@@ -6,7 +6,7 @@ import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { BrokerFeature } from "../feature.ts";
 import type { Backlog, BacklogReader } from "../fetch/backlogs.ts";
 import { offsetsTopic } from "../groups/offsets-topic.ts";
-import type { HealthScope } from "../health-source.ts";
+import { emptySample, type GrowingSample, type HealthScope } from "../health-source.ts";
 import { internalTimeoutMs } from "../limits.ts";
 import { isEndStalled } from "../replicas/deletable-end.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
@@ -110,7 +110,7 @@ export class WaitingRetention implements BrokerFeature {
 
   readonly healthFacts = async (scope: HealthScope): Promise<Partial<BrokerReport>> => {
     const { partitions, clock } = this.#options;
-    const byState = new Map<ReaderFacts["state"], { count: number; examples: string[] }>();
+    const byState = new Map<ReaderFacts["state"], GrowingSample>();
     for (const partition of [...partitions]) {
       const leader = leaderReplicaOf(partition);
       const check = leader && this.#checks.get(leader);
@@ -119,13 +119,14 @@ export class WaitingRetention implements BrokerFeature {
       for (const reader of check.readers) {
         const state = stateOfReader(reader, log);
         if (state === null) continue;
-        const sample = byState.get(state) ?? { count: 0, examples: [] };
+        const sample = byState.get(state) ?? emptySample();
         byState.set(state, sample);
         sample.count += 1;
         const { groupId } = reader;
         if (sample.examples.length >= examplesMax || !scope.mayName(partition.topicName)) continue;
         const name = groupId === null ? "a queue without a worker" : nameOf(groupId, scope);
         sample.examples.push(`${name} in ${partition.name}`);
+        sample.subjects.push({ kind: "topic", name: partition.topicName });
       }
       await scope.pause();
     }

@@ -14,7 +14,9 @@ import { type OutputFormat, outputOption, printObject } from "../output/listing.
 import { type Column, formatTable } from "../output/table.ts";
 import { warnWithoutController } from "../quorum/state.ts";
 
-const columns: readonly Column<BrokerDescription & NodeVersion>[] = [
+type Row = BrokerDescription & NodeVersion & { readonly isUnreachable: boolean };
+
+const columns: readonly Column<Row>[] = [
   { title: "BROKER", value: ({ nodeId }) => nodeId, align: "right" },
   { title: "ADDRESS", value: ({ host, port }) => `${host}:${port}` },
   { title: "RACK", value: ({ rack }) => rack },
@@ -50,10 +52,14 @@ export function clusterInfo(context: Context): Command {
         const heading =
           `cluster ${cluster.clusterId}, active controller ${controller}, ` +
           `metadata.version ${cluster.metadataVersion}${offlineNote(cluster)}`;
-        const nodes = await readVersions(context, admin);
+        const [nodes, unreachable] = await Promise.all([
+          readVersions(context, admin),
+          admin.findUnreachableBrokers(cluster),
+        ]);
+        const object = { ...cluster, nodes, unreachable };
         await printObject(context, output, {
-          object: { ...cluster, nodes },
-          text: () => `${heading}\n\n${formatNodes(context, cluster, nodes)}`,
+          object,
+          text: () => `${heading}\n\n${formatNodes(context, object)}`,
         });
       });
     });
@@ -74,11 +80,21 @@ async function readVersions({ stderr }: Context, admin: Admin): Promise<readonly
 /** Formats the brokers, and then the nodes that are only controllers. */
 function formatNodes(
   { stdout }: Context,
-  { brokers }: ClusterDescription,
-  nodes: readonly NodeVersion[],
+  {
+    brokers,
+    nodes,
+    unreachable,
+  }: ClusterDescription & {
+    readonly nodes: readonly NodeVersion[];
+    readonly unreachable: readonly number[];
+  },
 ): string {
   const versions = new Map(nodes.map(({ nodeId, version }) => [nodeId, version]));
-  const rows = brokers.map((each) => ({ ...each, version: versions.get(each.nodeId) ?? null }));
+  const rows = brokers.map((each) => ({
+    ...each,
+    version: versions.get(each.nodeId) ?? null,
+    isUnreachable: unreachable.includes(each.nodeId),
+  }));
   const controllers = nodes.filter(({ nodeId }) => !brokers.some((each) => each.nodeId === nodeId));
   const tables = [formatTable(columns, rows, stdout)];
   if (controllers.length > 0) tables.push(formatTable(controllerColumns, controllers, stdout));
@@ -86,7 +102,8 @@ function formatNodes(
 }
 
 /** Returns one word, so that awk can parse the table: `fenced`, `draining` or `fenced,draining`. */
-function stateOf({ fenced, mode }: BrokerDescription): string {
-  if (!fenced) return mode;
-  return mode === "active" ? "fenced" : `fenced,${mode}`;
+function stateOf({ fenced, mode, isUnreachable }: Row): string {
+  if (!fenced && !isUnreachable) return mode;
+  const outage = fenced ? "fenced" : "unreachable";
+  return mode === "active" ? outage : `${outage},${mode}`;
 }

@@ -5,7 +5,12 @@ import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
 import { type Column, formatTable } from "../output/table.ts";
-import { missingVoter, replacedVoters, warnWithoutController } from "../quorum/state.ts";
+import {
+  explainMissingLeader,
+  missingVoter,
+  replacedVoters,
+  warnWithoutController,
+} from "../quorum/state.ts";
 
 interface Row extends QuorumReplica {
   readonly role: "leader" | "follower" | "observer";
@@ -36,8 +41,11 @@ export function quorumStatus(context: Context): Command {
     .action(async ({ output }: { readonly output: OutputFormat }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         // On Kafka, only the description of the quorum tells whether there is a controller.
-        if (await admin.isSordini())
-          await warnWithoutController(context, admin, await admin.describeCluster());
+        if (await admin.isSordini()) {
+          const cluster = await admin.describeCluster();
+          await warnWithoutController(context, admin, cluster);
+          if (cluster.controllerId === null) await explainMissingLeader(context, admin);
+        }
         const quorum = await admin.describeQuorum();
         const { leaderId, leaderEpoch, highWatermark } = quorum;
         const heading = `leader ${leaderId}, epoch ${leaderEpoch}, high watermark ${highWatermark}`;

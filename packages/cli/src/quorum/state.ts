@@ -40,3 +40,9 @@ export async function warnWithoutController(
       "state of the brokers may be out of date.\n",
   );
 }
+
+/** Says what the surviving nodes know, because `describeQuorum` then waits for a leader. */
+export async function explainMissingLeader({ stderr }: Context, admin: Admin): Promise<void> {
+  const survey = await admin.surveyQuorum();
+  if (survey.kind === "leaderless") stderr.write(`sordini: ${survey.reason}\n`);
+}

@@ -100,7 +100,12 @@ test("sordini cluster info shows the brokers and the active controller", async (
     { nodeId: 2, version: null },
     { nodeId: 3, version: "1.0.1" },
   ];
-  const admin = { describeCluster, listNodeVersions, isSordini: async () => true };
+  const admin = {
+    describeCluster,
+    listNodeVersions,
+    findUnreachableBrokers: async () => [],
+    isSordini: async () => true,
+  };
   const { stdout } = await runWith(admin, "cluster", "info");
   expect(stdout.split("\n")).toEqual([
     "cluster c-1, active controller 2, metadata.version 1",
@@ -159,9 +164,12 @@ test("sordini quorum status shows how far each voter is behind", async () => {
     offlinePartitions: 0,
     brokers: [],
   };
-  const admin = { describeQuorum, describeCluster: async () => cluster };
+  const reason = "No leader of the quorum has responded.";
+  const surveyQuorum = async () => ({ kind: "leaderless", reason, voters: null }) as const;
+  const admin = { describeQuorum, surveyQuorum, describeCluster: async () => cluster };
   const { stdout, stderr } = await runWith(admin, "quorum", "status");
   expect(stderr).toContain("there is no active controller");
+  expect(stderr).toContain(reason);
   expect(stdout.split("\n")).toEqual([
     "leader 1, epoch 3, high watermark 40",
     "down: node 3; 2 of 3 voters are up, 2 are needed",
@@ -368,8 +376,23 @@ test("on Kafka, a user who may not describe the quorum is not told that it is do
   const admin = {
     isSordini: async () => false,
     describeCluster: async () => ({ ...cluster, brokers: [] }),
+    findUnreachableBrokers: async () => [],
   };
   const { stdout, stderr } = await runWith(admin, "cluster", "info");
   expect(stdout).toContain("active controller unknown");
   expect(stderr).toContain("you may not describe the cluster");
+});
+
+test("without a controller, sordini cluster info does not call a dead broker active", async () => {
+  const cluster = { clusterId: "c", controllerId: null, metadataVersion: 1, offlinePartitions: 0 };
+  const broker = { host: "h", port: 1, rack: null, hostId: null, partitions: 0, leaders: 0 };
+  const unfenced = { ...broker, fenced: false, mode: "active" } as const;
+  const brokers = [1, 2].map((nodeId) => ({ ...unfenced, nodeId }));
+  const admin = {
+    describeCluster: async () => ({ ...cluster, brokers }),
+    listNodeVersions: async () => [],
+    findUnreachableBrokers: async () => [2],
+  };
+  const { stdout } = await runWith(admin, "cluster", "info");
+  expect(stdout).toMatch(/1 +h:1 +- +active .*\n +2 +h:1 +- +unreachable /);
 });

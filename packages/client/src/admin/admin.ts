@@ -25,6 +25,7 @@ import { jobMethods } from "./queues/jobs.ts";
 import { pauseQueue, resumeQueue } from "./queues/pause.ts";
 import { retryAllJobs } from "./queues/retry-all.ts";
 import { deleteQueueOffsets, startOffsetStore } from "./queues/share-groups.ts";
+import { findUnreachableBrokers, surveyQuorum } from "./outages.ts";
 import { addQuorumVoter, describeQuorum, removeQuorumVoter } from "./quorum.ts";
 import { alterQuotas, describeQuotas } from "./quotas.ts";
 import { readBatches } from "./read-batches.ts";
@@ -38,7 +39,12 @@ import {
   describeTopics,
   listTopics,
 } from "./topics.ts";
-import { abortTransaction, describeTransaction, listTransactions } from "./transactions.ts";
+import {
+  abortTransaction,
+  describeTransaction,
+  listTransactions,
+  surveyTransactions,
+} from "./transactions.ts";
 import { isValidateOnly } from "./translate.ts";
 import { deleteUser, describeUsers, setUser } from "./users.ts";
 
@@ -54,6 +60,8 @@ export const adminMethods: Methods<Admin> = {
   listEvents,
   listNodeVersions: ({ calls }) => calls.query("listNodeVersions", {}),
   listQuarantine,
+  findUnreachableBrokers,
+  surveyQuorum,
   retryAllJobs: ({ admin }, queue) => retryAllJobs(admin, queue),
 
   ...reportedIfSlow({
@@ -97,6 +105,7 @@ export const adminMethods: Methods<Admin> = {
     setUser,
     summarizeGroups,
     summarizeTopics,
+    surveyTransactions,
     unregisterBroker,
 
     describeGroups: (context, groups) => eachGroup(context, groups, describeGroup),

@@ -51,8 +51,16 @@ export async function listFromCoordinators<Item>(
   const backoff = new Backoff(runtime, signal);
   let endMs: number | undefined;
   for (;;) {
-    const { partitions, isDenied, running } = await describeInternalTopic(context, request.topic);
+    const { partitions, isDenied, running, hasController } = await describeInternalTopic(
+      context,
+      request.topic,
+    );
     if (!isDenied && (await isSordini(context))) {
+      // A broker that is cut off from the controllers may have missed the creation of the topic.
+      if (context.isSurvey && partitions.length === 0 && !hasController) {
+        const message = "There is no active controller, so the metadata may be out of date";
+        return { lists: [], error: new SordiniError("COORDINATOR_NOT_AVAILABLE", message) };
+      }
       const indexes = partitions.map(({ partition }) => partition);
       return combine(await queryLeaders(context, request, indexes), request);
     }
@@ -80,6 +88,7 @@ async function describeInternalTopic({ brokers, wait }: LeadersContext, topic: s
   return {
     partitions,
     isDenied: errorName(errorCode) === "TOPIC_AUTHORIZATION_FAILED",
+    hasController: metadata.controllerId >= 0,
     running: metadata.brokers.filter(({ fenced }) => !fenced),
   };
 }

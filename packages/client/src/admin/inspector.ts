@@ -152,6 +152,7 @@ function toGroups({ name, partitions }: ClusterMetadata["topics"][number]): Part
   return partitions.map((each) => ({
     count: 1,
     examples: [`${name}-${each.partition}`],
+    subjects: [{ kind: "topic", name }],
     hasLeader: each.leaderId >= 0,
     replicas: originalReplicas(each),
     isr: each.isr,

@@ -14,8 +14,10 @@ import { metadataLog } from "./propagation.ts";
 import { change, isSordini, type RequestContext } from "./requests.ts";
 import { toEndpoint } from "./translate.ts";
 
+type QuorumContext = RequestContext & { readonly isSurvey?: boolean };
+
 /** See `Admin.describeQuorum`. */
-export async function describeQuorum(context: RequestContext): Promise<QuorumDescription> {
+export async function describeQuorum(context: QuorumContext): Promise<QuorumDescription> {
   const { log, nodes } = await fetchQuorum(context);
   const { leaderId, leaderEpoch, highWatermark, currentVoters, observers } = log;
   // The leader reports its own clock as its last fetch, so the client's clock does not matter.
@@ -74,8 +76,13 @@ export async function removeQuorumVoter(
   return (voters ?? (await describeQuorum(context)).voters).map(toVoter);
 }
 
-function fetchQuorum({ brokers, wait }: RequestContext) {
-  const options = { isReadOnly: true, onFailed: wait?.failed.bind(wait) };
+function fetchQuorum(context: QuorumContext) {
+  const { brokers, wait } = context;
+  const options = {
+    isReadOnly: true,
+    timeoutMs: brokers.callTimeoutMs(context),
+    onFailed: wait?.failed.bind(wait),
+  };
   return brokers.withAnyBroker(async (address, timeoutMs) => {
     const request = { api: apis.describeQuorum, body: metadataLog, timeoutMs };
     const { topics, nodes } = throwIfError(await brokers.connections.request(address, request));

@@ -15,6 +15,8 @@ import type {
 } from "../types/transaction-admin.ts";
 import { listFromCoordinators } from "./coordinator-lists.ts";
 import { isSordini } from "./requests.ts";
+import { Warnings } from "./warnings.ts";
+import type { TransactionSurvey } from "../types/health-admin.ts";
 import { callAt } from "../cluster/calls.ts";
 import { inChunks } from "../cluster/chunks.ts";
 import type { Response } from "../connection/request.ts";
@@ -27,7 +29,25 @@ export async function listTransactions(
   context: LeadersContext,
   filter: TransactionFilter = {},
 ): Promise<TransactionDescription[]> {
+  const { transactions, error } = await readTransactions(context, statesOf(filter));
+  if (error !== null) throw error;
+  return transactions;
+}
+
+/** See `Admin.surveyTransactions`. */
+export async function surveyTransactions(
+  context: LeadersContext,
+  filter: TransactionFilter = {},
+): Promise<TransactionSurvey> {
   const states = statesOf(filter);
+  const { transactions, error } = await readTransactions({ ...context, isSurvey: true }, states);
+  if (error?.retriable === false) throw error;
+  const warnings = new Warnings();
+  warnings.add("Some transactions may be missing", error);
+  return { transactions, warnings: warnings.sentences };
+}
+
+async function readTransactions(context: LeadersContext, states: TransactionState[]) {
   const isWanted = ({ state }: TransactionDescription) =>
     states.length === 0 || states.includes(state);
   const list = async (broker: Address, partitions: number[], timeoutMs: number) => {
@@ -50,9 +70,9 @@ export async function listTransactions(
     },
     idOf: ({ transactionalId }) => transactionalId,
   });
-  if (error !== null) throw error;
-  const listed = lists.flatMap(({ items }) => items);
-  return listed.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1));
+  const transactions = lists.flatMap(({ items }) => items);
+  transactions.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1));
+  return { transactions, error };
 }
 
 /** See `Admin.describeTransaction`. */

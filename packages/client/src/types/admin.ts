@@ -25,7 +25,7 @@ import type {
 } from "./group-admin.ts";
 import type { BackupAdmin } from "./backup-admin.ts";
 import type { JobAdmin } from "./jobs.ts";
-import type { HealthAdmin } from "./health-admin.ts";
+import type { HealthAdmin, LeaderlessQuorum } from "./health-admin.ts";
 import type { QueueAdmin } from "./queue-admin.ts";
 import type {
   BrokerTraffic,
@@ -153,7 +153,10 @@ export interface BrokerDescription {
   readonly rack: string | null;
   /** Names the broker's machine (`sordini.host.id`). Null if unknown, as on Kafka. */
   readonly hostId: string | null;
-  /** True while the broker is down, starting or shutting down. */
+  /**
+   * True while the broker is down, starting or shutting down. Only an active controller fences
+   * brokers, so this can be out of date while `controllerId` is null.
+   */
   readonly fenced: boolean;
   readonly mode: BrokerMode;
   /** The number of replicas on this broker. */
@@ -353,6 +356,8 @@ export interface Admin
   describeCluster(): Promise<ClusterDescription>;
   /** Returns the controllers' leader, voters and observers. Rejects like any `Admin` call. */
   describeQuorum(): Promise<QuorumDescription>;
+  /** @internal Like `describeQuorum`, but it waits only a few seconds for a leader. */
+  surveyQuorum(): Promise<{ kind: "described"; quorum: QuorumDescription } | LeaderlessQuorum>;
   /**
    * Promotes a running observer to a voter, and returns all voters. Only one change can run at a
    * time. The voter's endpoint is stored in the Raft log, so other nodes need no new settings.

@@ -1,5 +1,6 @@
 import type { GroupProblem } from "@sordini/model/group-progress";
 import type {
+  FindingSubject,
   HealthOptions,
   NodeVersion,
   ObjectStoreStatus,
@@ -8,10 +9,12 @@ import type {
   StoredPartition,
 } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
+import type { TransactionDescription, TransactionFilter } from "./transaction-admin.ts";
 import type { GroupListing, GroupFilter } from "./group-admin.ts";
 
 export type {
   BackupProgress,
+  FindingSubject,
   HealthCheck,
   HealthOptions,
   NodeVersion,
@@ -51,6 +54,8 @@ export interface HealthFinding {
   readonly count: number;
   /** Up to five of them. Topics that the caller may not describe are never named. */
   readonly examples: readonly string[];
+  /** The brokers, topics, queues or apps that the examples name, if the finding tells. @beta */
+  readonly subjects?: readonly FindingSubject[];
 }
 
 /** Options for `checkStop`. */
@@ -166,6 +171,17 @@ export interface HealthAdmin {
    */
   listNodeVersions(): Promise<readonly NodeVersion[]>;
   /**
+   * Returns the unfenced brokers that do not respond. Only an active controller fences brokers, so
+   * they are contacted only if `cluster` has none. It needs no permission.
+   * @internal
+   */
+  findUnreachableBrokers(cluster: RegisteredBrokers): Promise<number[]>;
+  /**
+   * Like `listTransactions`, but after a few seconds it returns those that could be read.
+   * @internal
+   */
+  surveyTransactions(filter?: TransactionFilter): Promise<TransactionSurvey>;
+  /**
    * Checks the nodes, the quorum, the partitions, the disks and the transactions. All checks need
    * Describe on the cluster; without it, only brokers and visible partitions are checked. On
    * Sordini, it also checks the queues that you may describe. An outage is a finding, but a failed
@@ -195,4 +211,34 @@ export interface HealthAdmin {
    * @internal
    */
   summarizeGroups(filter?: GroupSummaryFilter): Promise<GroupSummaries>;
+}
+
+/**
+ * The part of a `ClusterDescription` that says which brokers should be running.
+ * @internal
+ */
+export interface RegisteredBrokers {
+  readonly controllerId: number | null;
+  readonly brokers: readonly {
+    readonly nodeId: number;
+    readonly host: string;
+    readonly port: number;
+    readonly fenced: boolean;
+  }[];
+}
+
+/** @internal */
+export interface LeaderlessQuorum {
+  readonly kind: "leaderless";
+  /** Sentences that say what is wrong, as far as that is known. */
+  readonly reason: string;
+  /** The voters as one broker reaches them. Null on Kafka and on 1.0.0-rc.4. */
+  readonly voters: readonly { readonly nodeId: number; readonly responds: boolean }[] | null;
+}
+
+/** @internal */
+export interface TransactionSurvey {
+  readonly transactions: readonly TransactionDescription[];
+  /** Why transactions may be missing. It is empty if the list is complete. */
+  readonly warnings: readonly string[];
 }

@@ -53,7 +53,7 @@ describeConsole("the overview", { brokers: 3 }, (fixture) => {
     await heading(page, /The cluster is serving, but has \d problems/).waitFor();
     await page.getByText("2 of 3", { exact: true }).waitFor();
     const problem = page.getByRole("listitem").filter({ hasText: /broker 3 is down/i });
-    expect(await problem.getByRole("link").getAttribute("href")).toBe("/ui/cluster/brokers");
+    expect(await problem.getByRole("link").getAttribute("href")).toBe("/ui/cluster/brokers/3");
     expect(await page.getByText("Lost the connection").count()).toBe(0);
     await expectAccessible(page);
     await screenshot(page, "overview-broker-down");

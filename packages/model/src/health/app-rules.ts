@@ -3,7 +3,7 @@ import { stoppedAppAdvice } from "../streams-status.ts";
 import type { AppFacts, FeatureFacts } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { SkippedHealthChecks } from "./types.ts";
-import { listed, sampleOf } from "./wording.ts";
+import { listed, sampleAbout } from "./wording.ts";
 
 /** Says so if the facts cover fewer Streams apps than the cluster has. */
 export function skippedApps({ apps = [], appCount = 0 }: FeatureFacts): SkippedHealthChecks[] {
@@ -16,14 +16,21 @@ export function skippedApps({ apps = [], appCount = 0 }: FeatureFacts): SkippedH
 /** Finds the Streams apps that have crashed or are blocked, or whose results lack records. */
 export function checkApps({ apps = [] }: FeatureFacts): Finding[] {
   const sample = (matches: (app: AppFacts) => boolean) =>
-    sampleOf(apps.filter(matches).map(({ app }) => quoted(app)));
+    sampleAbout(
+      "app",
+      apps.filter(matches).map(({ app }) => ({ name: app, text: quoted(app) })),
+    );
   const crashed = sample(({ hasCrashed }) => hasCrashed);
   const dropping = sample(({ hasDropped }) => hasDropped);
   const failing = sample(({ hasFailed, hasCrashed }) => hasFailed && !hasCrashed);
   const skipping = sample(({ hasDiverted }) => hasDiverted);
-  const blocked = sampleOf(
+  const blocked = sampleAbout(
+    "app",
     apps.flatMap(({ app, blockedBy }) =>
-      blockedBy.map((other) => `${quoted(app)} waits for ${quoted(other)}`),
+      blockedBy.map((other) => ({
+        name: other,
+        text: `${quoted(app)} waits for ${quoted(other)}`,
+      })),
     ),
   );
   return [

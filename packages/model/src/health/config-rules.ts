@@ -7,7 +7,7 @@ import type {
   RiskySettings,
 } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
-import { nodes, sampleOf, sentence } from "./wording.ts";
+import { nodes, sampleOf, sampleOfBrokers, sentence } from "./wording.ts";
 
 type Report = ConfigReport & { readonly nodeId: NodeId };
 
@@ -20,17 +20,22 @@ export function checkConfigs(reports: readonly Report[]): Finding[] {
   const sample = sampleOf([...warned].map(([text, ids]) => `${nodes("broker", ids)}: ${text}`));
   const omitted = sample.count - sample.examples.length;
   const lines = omitted > 0 ? [...sample.examples, `and ${omitted} more`] : sample.examples;
-  return finding("config-warnings", sample, {
-    message: lines.map(sentence).join(" "),
-    advice: "Check these settings. The log of each node has all warnings about its static ones.",
-  });
+  const { subjects = [] } = sampleOfBrokers([...new Set([...warned.values()].flat())]);
+  return finding(
+    "config-warnings",
+    { ...sample, subjects },
+    {
+      message: lines.map(sentence).join(" "),
+      advice: "Check these settings. The log of each node has all warnings about its static ones.",
+    },
+  );
 }
 
 /** Names the brokers that cannot establish a trusted connection to any other. */
 export function checkRefusals(reports: readonly Report[]): Finding[] {
   const refused = reports.filter(({ peerRefusal = "" }) => peerRefusal !== "");
   const nodeIds = refused.map(({ nodeId }) => nodeId);
-  return finding("brokers-refused", sampleOf(nodeIds), {
+  return finding("brokers-refused", sampleOfBrokers(nodeIds), {
     message: `No other broker has a trusted connection from ${nodes("broker", nodeIds)}.`,
     advice: refused[0]?.peerRefusal ?? "",
   });

@@ -2,6 +2,7 @@ import type { Endpoint, Millis, NodeId, Offset } from "@sordini/base";
 import type { BrokerMode } from "../brokers.ts";
 import type { ObjectStoreStatus } from "../object-store.ts";
 import type { QuarantineKind } from "../quarantine.ts";
+import type { FindingSubject } from "./types.ts";
 
 /** What could be learned about a cluster. The rules never treat a missing fact as a good one. */
 export interface ClusterFacts extends FeatureFacts {
@@ -108,6 +109,8 @@ export interface BrokerFacts {
   /** True if it is fenced or in a controlled shutdown, according to the metadata. */
   readonly isFenced: boolean;
   readonly mode: BrokerMode;
+  /** True if it is draining and has no replica left. 1.0.0-rc.4 omits this. */
+  readonly isDrained?: boolean;
   /** Why the controller routes around the broker. It is empty or absent unless it is degraded. */
   readonly degraded?: string;
   /** What it advertises on the listener that the check has used, if it has that listener. */
@@ -205,6 +208,8 @@ export interface WrongClock {
 export interface Sample {
   readonly count: number;
   readonly examples: readonly string[];
+  /** What the examples are about, if that is known. 1.0.0-rc.4 omits this. */
+  readonly subjects?: readonly FindingSubject[];
 }
 
 /** The quarantined items of one kind on one node, without the routine ones. */

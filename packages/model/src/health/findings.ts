@@ -1,4 +1,5 @@
 import type { Sample } from "./facts.ts";
+import type { FindingSubject } from "./types.ts";
 import { sentence } from "./wording.ts";
 
 /** "critical": requests fail now. "warning": redundancy is reduced or at risk. "info": a note. */
@@ -91,15 +92,17 @@ export interface Finding extends Sample {
   readonly message: string;
   /** What to do about it. */
   readonly advice: string;
+  readonly subjects: readonly FindingSubject[];
 }
 
 /** Returns a list with the finding, or an empty one if it affects nothing. */
 export function finding(
   code: FindingCode,
-  { count, examples }: Sample,
+  { count, examples, subjects = [] }: Sample,
   { message, advice }: Pick<Finding, "message" | "advice">,
 ): Finding[] {
   if (count === 0) return [];
+  const distinct = new Map(subjects.map((each) => [`${each.kind} ${each.name}`, each]));
   return [
     {
       code,
@@ -109,6 +112,7 @@ export function finding(
       advice: sentence(advice),
       count,
       examples,
+      subjects: [...distinct.values()],
     },
   ];
 }

@@ -6,6 +6,7 @@ export * from "./assess-stop.ts";
 export * from "./facts.ts";
 export { type Finding, type FindingCode, scopeOf, severities, type Severity } from "./findings.ts";
 export * from "./inspection.ts";
+export { describeLeaderlessQuorum } from "./node-rules.ts";
 export { scheduleOverdueMs } from "./queue-rules.ts";
 export * from "./voters.ts";
 export { examplesMax } from "./wording.ts";

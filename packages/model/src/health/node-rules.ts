@@ -9,7 +9,7 @@ import {
   isLagging,
   majorityOf,
 } from "./voters.ts";
-import { listed, nodes, sampleOf, verb } from "./wording.ts";
+import { listed, nodes, sampleOf, sampleOfBrokers, sentence, verb } from "./wording.ts";
 
 const wholeCluster = { count: 1, examples: [] };
 
@@ -35,6 +35,25 @@ function noActiveController(): Finding[] {
       "Start a majority of the controllers; the logs of the running ones name the unreachable " +
       "ones. If a majority is lost for good, see `sordini quorum recover --help`.",
   });
+}
+
+/** Says why no leader describes the quorum. `voters` is null if they are unknown. */
+export function describeLeaderlessQuorum(
+  voters: readonly { readonly nodeId: NodeId; readonly responds: boolean }[] | null,
+): string {
+  const problem = "No leader of the quorum has responded.";
+  if (voters === null) return `${problem} A majority of the controllers may be down.`;
+  const silent = idsOf(voters.filter(({ responds }) => !responds));
+  const needed = majorityOf({ voters });
+  const up = voters.length - silent.length;
+  const counts = `Voters that respond: ${up} of ${voters.length}, and a leader needs ${needed}.`;
+  if (up >= needed) {
+    return `${problem} ${counts} An election may be running, or they cannot reach each other.`;
+  }
+  return (
+    `${problem} ${counts} Start ${nodes("node", silent)}. If a majority is lost for good, see ` +
+    "`sordini quorum recover --help`."
+  );
 }
 
 function checkVoters(quorum: QuorumFacts): Finding[] {
@@ -83,19 +102,19 @@ export function checkBrokers(brokers: readonly BrokerFacts[]): Finding[] {
     brokers.filter(({ isFenced, probe }) => isFenced && probe.kind !== "silent" && !isFull(probe)),
   );
   return [
-    ...finding("brokers-down", sampleOf(down), {
+    ...finding("brokers-down", sampleOfBrokers(down), {
       message: `${are("broker", down)} down.`,
       advice:
         `Start ${nodes("node", down)}. If a broker is gone for good, move its replicas ` +
         `elsewhere with \`sordini broker decommission ${down[0]}\`.`,
     }),
-    ...finding("brokers-unresponsive", sampleOf(unresponsive), {
+    ...finding("brokers-unresponsive", sampleOfBrokers(unresponsive), {
       message: `${are("broker", unresponsive)} not responding, but not fenced either.`,
       advice:
         "Start or restart a dead or frozen process. If it runs well, check that this machine " +
         "can reach the address that `sordini cluster info` shows.",
     }),
-    ...finding("brokers-fenced", sampleOf(fenced), {
+    ...finding("brokers-fenced", sampleOfBrokers(fenced), {
       message: `${are("broker", fenced)} running, but fenced.`,
       advice:
         "A broker is fenced while it starts or stops; `sordini cluster wait` waits for that. " +
@@ -113,7 +132,7 @@ function isFull(probe: BrokerFacts["probe"]): boolean {
 function checkDegraded(brokers: readonly BrokerFacts[]): Finding[] {
   const slow = brokers.filter(({ isFenced, degraded = "" }) => !isFenced && degraded !== "");
   const reasons = slow.map((each) => `Broker ${each.nodeId} is degraded because ${each.degraded}.`);
-  return finding("brokers-degraded", sampleOf(idsOf(slow)), {
+  return finding("brokers-degraded", sampleOfBrokers(idsOf(slow)), {
     message: reasons.join(" "),
     advice:
       "Check that disk or network link. Other brokers have taken over where they can, and a " +
@@ -144,7 +163,7 @@ export function checkAddresses(brokers: readonly BrokerFacts[]): Finding[] {
     nodeIds.push(nodeId);
     phrases.push(`broker ${nodeId} advertises ${address}, where broker ${reached} responds`);
   }
-  return finding("brokers-share-address", sampleOf(nodeIds), {
+  return finding("brokers-share-address", sampleOfBrokers(nodeIds), {
     message: `${listed(sampleOf(phrases))}, so clients and this check can reach the wrong broker.`,
     advice:
       "Give each broker its own host or port in `advertised.listeners`, and restart it. " +
@@ -155,17 +174,36 @@ export function checkAddresses(brokers: readonly BrokerFacts[]): Finding[] {
 /** Notes the brokers that an operator has taken out of normal service. */
 export function checkBrokerModes(brokers: readonly BrokerFacts[]): Finding[] {
   const maintained = idsOf(brokers.filter(({ mode }) => mode === "maintenance"));
-  const draining = idsOf(brokers.filter(({ mode }) => mode === "draining"));
   return [
-    ...finding("brokers-in-maintenance", sampleOf(maintained), {
+    ...finding("brokers-in-maintenance", sampleOfBrokers(maintained), {
       message: `${are("broker", maintained)} in maintenance mode.`,
       advice: `When the work is done, run \`sordini broker maintenance ${maintained[0]} --off\`.`,
     }),
-    ...finding("brokers-draining", sampleOf(draining), {
-      message: `${are("broker", draining)} being drained.`,
-      advice: "`sordini partition status` shows the progress.",
-    }),
+    ...checkDrains(brokers.filter(({ mode }) => mode === "draining")),
   ];
+}
+
+/** A broker stays in the mode "draining" after its last replica has left. */
+function checkDrains(brokers: readonly BrokerFacts[]): Finding[] {
+  const running = idsOf(brokers.filter(({ isDrained }) => isDrained !== true));
+  const ended = idsOf(brokers.filter(({ isDrained }) => isDrained === true));
+  const messages: string[] = [];
+  const advice: string[] = [];
+  if (running.length > 0) {
+    messages.push(sentence(`${are("broker", running)} being drained`));
+    advice.push("`sordini partition status` shows the progress.");
+  }
+  if (ended.length > 0) {
+    messages.push(sentence(`${are("broker", ended)} drained, and will get no replicas`));
+    advice.push(
+      `Remove a drained broker with \`sordini broker decommission ${ended[0]}\`, or use it ` +
+        `again with \`sordini broker drain ${ended[0]} --cancel\`.`,
+    );
+  }
+  return finding("brokers-draining", sampleOfBrokers(idsOf(brokers)), {
+    message: messages.join(" "),
+    advice: advice.join(" "),
+  });
 }
 
 /** Formats `broker 1 is` or `brokers 1, 2 are`. */

@@ -1,7 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import { type BrokerReport, type PauseKind, pauseKinds } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
-import { listed, merged, nodes } from "./wording.ts";
+import { listed, merged, nodes, sampleOfBrokers } from "./wording.ts";
 
 /** What each pause stops, and how an operator ends it (docs/design/compaction.md#paused-work). */
 const texts: Record<PauseKind, { readonly what: string; readonly wayOut: string }> = {
@@ -46,8 +46,13 @@ export function checkPauses(reports: readonly (BrokerReport & { nodeId: NodeId }
     const nodeIds = found.map(({ nodeId }) => nodeId);
     return `${texts[kind].what} on ${nodes("broker", nodeIds)}: ${listed(merged(found))}`;
   });
-  return finding("work-paused", merged(all), {
-    message: messages.join(". "),
-    advice: kinds.map((kind) => texts[kind].wayOut).join(" "),
-  });
+  const { subjects = [] } = sampleOfBrokers([...new Set(all.map(({ nodeId }) => nodeId))]);
+  return finding(
+    "work-paused",
+    { ...merged(all), subjects },
+    {
+      message: messages.join(". "),
+      advice: kinds.map((kind) => texts[kind].wayOut).join(" "),
+    },
+  );
 }

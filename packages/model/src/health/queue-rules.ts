@@ -1,14 +1,12 @@
 import { type Millis, quoted } from "@sordini/base";
+import { unattendedMs } from "../stuck.ts";
 import type { BrokerReport, FeatureFacts, QueueFacts } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { SkippedHealthChecks } from "./types.ts";
-import { listed, merged, sampleOf } from "./wording.ts";
+import { listed, merged, sampleAbout } from "./wording.ts";
 
 /** A scheduled record counts as overdue this long after its time, which outlasts a failover. */
 export const scheduleOverdueMs: Millis = 60_000;
-
-/** A queue without workers is reported once a job has waited this long. */
-const unattendedMs: Millis = 5 * 60_000;
 
 /** Jobs are about to expire once a backlog has reached this fraction of a retention limit. */
 const expiringFraction = 0.8;
@@ -32,10 +30,12 @@ export function skippedQueues(
 /** Finds the queues that lose jobs or make no progress. */
 export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
   const sample = (detailOf: (queue: QueueFacts) => string | null) =>
-    sampleOf(
+    sampleAbout(
+      "queue",
       queues.flatMap((queue) => {
         const detail = detailOf(queue);
-        return detail === null ? [] : `${quoted(queue.group)} (${detail})`;
+        if (detail === null) return [];
+        return { name: queue.group, text: `${quoted(queue.group)} (${detail})` };
       }),
     );
   const blocked = sample((queue) => (queue.isDeadLetteringStuck ? likelyCause(queue) : null));

@@ -2,7 +2,7 @@ import { counted, type NodeId } from "@sordini/base";
 import { inBytes } from "@sordini/base/amounts";
 import type { BrokerReport, DirectoryFacts, QuarantineSample, Sample } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
-import { listed, merged, sampleOf } from "./wording.ts";
+import { listed, merged, sampleAbout } from "./wording.ts";
 
 /** A broker's report, together with its id. */
 export type NodeReport = BrokerReport & { readonly nodeId: NodeId };
@@ -14,12 +14,23 @@ export function checkDisks(reports: readonly NodeReport[], usedPercentMax: numbe
   const disks = reports.flatMap(({ nodeId, directories }) =>
     directories.map((directory) => ({ ...directory, nodeId })),
   );
-  const failed = sampleOf(disks.filter(({ state }) => state === "failed").map(nameOf));
-  const full = sampleOf(disks.filter(({ state }) => state === "full").map(nameOf));
-  const nearlyFull = sampleOf(
+  const inState = (wanted: Disk["state"]) =>
+    sampleAbout(
+      "broker",
+      disks
+        .filter(({ state }) => state === wanted)
+        .map((disk) => ({ name: disk.nodeId, text: nameOf(disk) })),
+    );
+  const failed = inState("failed");
+  const full = inState("full");
+  const nearlyFull = sampleAbout(
+    "broker",
     disks
       .filter((disk) => disk.state === "online" && usedPercent(disk) > usedPercentMax)
-      .map((disk) => `${nameOf(disk)} (${Math.floor(usedPercent(disk))}%)`),
+      .map((disk) => ({
+        name: disk.nodeId,
+        text: `${nameOf(disk)} (${Math.floor(usedPercent(disk))}%)`,
+      })),
   );
   return [
     ...finding("disk-failed", failed, {
@@ -109,8 +120,8 @@ function sized(samples: readonly QuarantineSample[]): string {
   return `(${inBytes(totalBytes)}): ${listed(merged(samples))}`;
 }
 
-function onBroker({ count, examples }: Sample, nodeId: NodeId): Sample {
-  return { count, examples: examples.map((name) => `${name} on broker ${nodeId}`) };
+function onBroker(sample: Sample, nodeId: NodeId): Sample {
+  return { ...sample, examples: sample.examples.map((name) => `${name} on broker ${nodeId}`) };
 }
 
 function nameOf({ path, nodeId }: Disk): string {

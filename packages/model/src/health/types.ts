@@ -29,3 +29,9 @@ export interface StopObstacle {
   /** Up to five of them. */
   readonly examples: readonly string[];
 }
+
+/** Something that a finding names. The name of a broker is its id. */
+export interface FindingSubject {
+  readonly kind: "broker" | "topic" | "queue" | "app";
+  readonly name: string;
+}

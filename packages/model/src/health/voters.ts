@@ -76,6 +76,6 @@ function expectedVoterCount(quorum: QuorumFacts, hasObserver: boolean): number {
 }
 
 /** Returns how many of the voters must agree. */
-export function majorityOf({ voters }: QuorumFacts): number {
+export function majorityOf({ voters }: { readonly voters: readonly unknown[] }): number {
   return Math.floor(voters.length / 2) + 1;
 }

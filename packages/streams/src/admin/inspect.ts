@@ -50,10 +50,10 @@ export interface DetailedProgress extends Progress {
 
 export interface AppSummary extends Progress {
   readonly app: string;
-  /** "unknown" if the app has no group that the client may describe. */
+  /** "unknown" if its group cannot be read, or if it is empty and the status topic cannot be. */
   readonly state: AppState;
   readonly instanceCount: number | null;
-  /** Also null if the status topic cannot be read, and a crashed app then shows as stopped. */
+  /** Also null if the status topic cannot be read. */
   readonly lastError: AppError | null;
 }
 
@@ -114,13 +114,17 @@ export async function listApps(
   const names = appsAmong(await admin.listTopics());
   if (names.length === 0) return { apps: [], warnings: [] };
   const { groups, warnings } = await admin.summarizeGroups();
-  const tooLarge: string[] = [];
+  const ofApps: string[] = [];
   const apps = names.map(async (app): Promise<AppSummary> => {
     const group = groups.find((each) => each.group === app);
     const offsets =
       group && (await admin.listGroupOffsets(app).catch(recoverFrom("GROUP_AUTHORIZATION_FAILED")));
     const outcome = await readOutcomePromptly(client, app);
-    tooLarge.push(...(outcome?.warnings ?? []));
+    if (outcome !== null) ofApps.push(...outcome.warnings);
+    else if (group?.state === "Empty") {
+      const topic = statusTopicOf(app);
+      ofApps.push(`App "${app}" has stopped or crashed: topic "${topic}" cannot be read to tell.`);
+    }
     return {
       app,
       state: group === undefined ? "unknown" : stateOf(group.state, outcome),
@@ -130,7 +134,7 @@ export async function listApps(
       watermarkMs: watermarkOf(withoutEmptyTasks(offsets ?? [])),
     };
   });
-  return { apps: await Promise.all(apps), warnings: [...warnings, ...tooLarge.sort()] };
+  return { apps: await Promise.all(apps), warnings: [...warnings, ...ofApps.sort()] };
 }
 
 /**
@@ -241,7 +245,8 @@ function nodeCountsOf({ nodes }: AppDescription, offsets: readonly GroupOffset[]
 function stateOf(state: GroupState, outcome: AppOutcome | null): AppState {
   if (state === "Stable") return "running";
   if (state !== "Empty") return "rebalancing";
-  return outcome?.expectsInstance ? "crashed" : "stopped";
+  if (outcome === null) return "unknown";
+  return outcome.expectsInstance ? "crashed" : "stopped";
 }
 
 /** What the group knows about the partitions that an app reads. */
@@ -280,12 +285,15 @@ function tasksOf(
 
 function progressOf(
   offsets: readonly GroupOffset[],
-  inputs: readonly { readonly lag: number | null }[],
+  inputs: readonly { readonly lag: number | null; readonly error?: unknown }[],
 ): Progress {
   const commits = offsets.flatMap((each) => ownMetadataOf(each) ?? []);
   const lags = inputs.flatMap(({ lag }) => lag ?? []);
   return {
-    lag: lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag),
+    lag:
+      lags.length === 0 || inputs.some(({ error }) => error)
+        ? null
+        : lags.reduce((sum, lag) => sum + lag),
     counts: commits.length === 0 ? null : committedCounts(commits),
     watermarkMs: watermarkOf(offsets),
   };

@@ -8,6 +8,7 @@ import type {
 } from "@sordini/client";
 import * as v from "valibot";
 import { readConfigs, setConfig } from "../configs.ts";
+import { readClusterState } from "../cluster-state.ts";
 import { change, query } from "../endpoint.ts";
 import { throwIfAllFailed } from "../failures.ts";
 import { wholeNumber } from "../inputs.ts";
@@ -18,7 +19,7 @@ const transaction = v.object({ transactionalId: v.string() });
 
 // The queries are separate, so that one that is denied or slow does not hide the others.
 export const clusterEndpoints = {
-  "cluster.describe": query(v.object({}), (_, { admin }) => admin.describeCluster()),
+  "cluster.describe": query(v.object({}), (_, { admin }) => readClusterState(admin)),
 
   "cluster.versions": query(v.object({}), async (_, { admin }) =>
     (await admin.isSordini()) ? admin.listNodeVersions() : [],
@@ -72,13 +73,15 @@ export const clusterEndpoints = {
   }),
 
   "cluster.quorum": query(v.object({}), async (_, { admin }) => {
-    const quorum = await admin.describeQuorum();
+    const survey = await admin.surveyQuorum();
+    if (survey.kind === "leaderless") return survey;
+    const { kind, quorum } = survey;
     const { leaderId, leaderEpoch, highWatermark } = quorum;
     const withState = (replica: QuorumReplica) => ({ ...replica, ...stateOf(replica, quorum) });
     const problems = [...findReplacedVoters(quorum), findMissingVoter(quorum) ?? []].flat();
     const voters = quorum.voters.map(withState);
     const observers = quorum.observers.map(withState);
-    return { leaderId, leaderEpoch, highWatermark, voters, observers, problems };
+    return { kind, leaderId, leaderEpoch, highWatermark, voters, observers, problems };
   }),
 
   "cluster.connections": query(v.object({}), async (_, { admin }) => {
@@ -98,11 +101,12 @@ export const clusterEndpoints = {
   }),
 
   "cluster.transactions": query(v.object({}), async (_, { admin }) => {
-    const transactions = (await admin.listTransactions()).map(withAge);
-    return transactions.map(({ partitions, ...rest }) => ({
+    const survey = await admin.surveyTransactions();
+    const transactions = survey.transactions.map(withAge).map(({ partitions, ...rest }) => ({
       ...rest,
       partitionCount: partitions.length,
     }));
+    return { transactions, warnings: survey.warnings };
   }),
 
   "cluster.transaction": query(transaction, async ({ transactionalId }, { admin }) =>
@@ -131,13 +135,13 @@ function configResourceOf(nodeId: number | null): ConfigResource {
 /** The lag is the number of metadata log entries by which the replica is behind the leader. */
 function stateOf(replica: QuorumReplica, quorum: QuorumDescription) {
   const leader = quorum.voters.find(({ nodeId }) => nodeId === quorum.leaderId);
-  const lag = Math.max(0, (leader?.logEndOffset ?? 0) - replica.logEndOffset);
+  const lag = leader === undefined ? null : Math.max(0, leader.logEndOffset - replica.logEndOffset);
   if (isDown(replica)) return { lag, state: "down" } as const;
   return { lag, state: isLagging(replica, quorum) ? "lagging" : "up" } as const;
 }
 
 /** The age is how long a transaction has been holding back consumers, or null if it is not. */
-function withAge(transaction: TransactionDescription) {
+export function withAge(transaction: TransactionDescription) {
   const { state, startedAtMs } = transaction;
   const isUnfinished = state === "Ongoing" || state.startsWith("Prepare");
   const ageMs = isUnfinished && startedAtMs !== null ? Math.max(0, Date.now() - startedAtMs) : null;

@@ -1,5 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import type { ClusterEvent, EventCursor } from "@sordini/client";
+import { describePartitions, isEventType } from "@sordini/model";
 import * as v from "valibot";
 import { stream } from "../endpoint.ts";
 import { wholeNumber } from "../inputs.ts";
@@ -23,10 +24,13 @@ const filter = v.object({
   after: v.optional(v.pipe(v.array(nodeCursor), v.maxLength(1_000))),
 });
 
+/** A summary of several topics has one phrase in `details` for each partition that it kept. */
+export type DetailedEvent = ClusterEvent & { readonly details: readonly string[] };
+
 /** What has happened since the previous update. */
 export interface EventUpdate {
   /** The newest of the new events, oldest first. */
-  readonly events: readonly ClusterEvent[];
+  readonly events: readonly DetailedEvent[];
   /** The number of older new events that were left out. */
   readonly omittedCount: number;
   readonly cursor: EventCursor;
@@ -38,12 +42,15 @@ export const eventEndpoints = {
   "events.follow": stream(filter, async function* (input, context): AsyncGenerator<EventUpdate> {
     const { nodeId, types, topic } = input;
     const isSelected = (event: ClusterEvent) =>
-      nodeId === undefined || event.nodeId === nodeId || event.broker === nodeId;
+      nodeId === undefined ||
+      event.nodeId === nodeId ||
+      event.broker === nodeId ||
+      event.subjects.some(({ partitions }) => partitions?.some(({ broker }) => broker === nodeId));
     let after: EventCursor | undefined = input.after;
     for (;;) {
       const listing = await context.admin.listEvents({ types, topic, after });
       const selected = listing.events.filter(isSelected);
-      const events = selected.slice(-eventsPerUpdateMax);
+      const events = selected.slice(-eventsPerUpdateMax).map(withDetails);
       after = listing.cursor;
       yield {
         events,
@@ -58,3 +65,13 @@ export const eventEndpoints = {
     }
   }),
 };
+
+/** The message of a summary of one topic already has the details. */
+function withDetails(event: ClusterEvent): DetailedEvent {
+  const { type, subjects } = event;
+  if (subjects.length < 2 || !isEventType(type)) return { ...event, details: [] };
+  const details = subjects.flatMap(({ topic, count, partitions }) =>
+    describePartitions(type, { topic: topic ?? undefined, count, partitions }),
+  );
+  return { ...event, details };
+}

@@ -2,6 +2,7 @@ import { Readable } from "node:stream";
 import type { Admin, BalancePlan, MoveProgress } from "@sordini/client";
 import * as v from "valibot";
 import { change, query, stream } from "../endpoint.ts";
+import { EndpointError } from "../failures.ts";
 import { wholeNumber } from "../inputs.ts";
 
 /** Selects a drain by the id of its broker, or the balancing run if `drain` is null. */
@@ -17,6 +18,11 @@ export type WorkProgress = Omit<MoveProgress, "moves"> & { readonly runningCount
 export const moveEndpoints = {
   "moves.list": query(v.object({}), async (_, { admin }) => {
     const hasBalancer = await admin.isSordini();
+    // The requests below would wait for a controller until they time out.
+    if (hasBalancer && (await admin.describeCluster()).controllerId === null) {
+      const message = "The moves are unknown, because there is no active controller.";
+      throw new EndpointError(message, { status: 502, code: "NOT_CONTROLLER" });
+    }
     const [moves, { wasRunning }, { brokers }] = await Promise.all([
       admin.listMoves(),
       hasBalancer ? admin.stopBalancing({ validateOnly: true }) : { wasRunning: false },
@@ -28,11 +34,14 @@ export const moveEndpoints = {
   "moves.plan": query(work, (input, { admin }) => start(admin, input, { validateOnly: true })),
 
   "moves.start": change(work, async (input, { admin }) => {
-    await start(admin, input, { validateOnly: false });
+    const { moves, omittedCount } = await start(admin, input, { validateOnly: false });
+    return { moveCount: moves.length + omittedCount };
   }),
 
   "moves.stop": change(work, async ({ drain }, { admin }) => {
-    await (drain === null ? admin.stopBalancing() : admin.cancelDrain(drain));
+    if (drain === null) return admin.stopBalancing();
+    await admin.cancelDrain(drain);
+    return null;
   }),
 
   "moves.cancel": change(v.object({ partitions: v.array(selection) }), async (input, { admin }) => {

@@ -9,10 +9,12 @@ import {
   readStream,
   type StreamName,
 } from "./calls.ts";
-import { type ApiError, pause, toApiError } from "./http.ts";
+import { ApiError, pause, toApiError } from "./http.ts";
 import { canRequest } from "./session.ts";
 
 const retryMs = 2000;
+/** Data counts as stale once its refresh has taken this long. */
+const overdueMs = 10_000;
 const typingPauseMs = 250;
 
 /** Counts the changes that this tab has made. Every query runs again after each one. */
@@ -50,6 +52,9 @@ export function useQuery<Name extends QueryName>(
     return runUntilCleanup(async (signal) => {
       while (!signal.aborted) {
         let delayMs = refreshMs;
+        const overdue = setTimeout(() => {
+          if (!signal.aborted) setResult((old) => (old?.key === key ? asOverdue(old) : old));
+        }, overdueMs);
         try {
           const data = await call(name, input, { signal, timeoutMs });
           if (!signal.aborted) setResult({ key, data });
@@ -62,6 +67,8 @@ export function useQuery<Name extends QueryName>(
           // Each denial is audited, so only the user repeats a denied query.
           if (error.status === 403) return;
           if (error.isTemporary) delayMs = retryMs;
+        } finally {
+          clearTimeout(overdue);
         }
         if (delayMs === null) return;
         await pause(delayMs, signal);
@@ -72,6 +79,12 @@ export function useQuery<Name extends QueryName>(
   const current = result?.key === key ? result : undefined;
   const refresh = () => setRefreshCount((count) => count + 1);
   return { data: current?.data, error: current?.error ?? null, refresh };
+}
+
+function asOverdue<Result extends { error?: ApiError }>(result: Result): Result {
+  if (result.error !== undefined) return result;
+  const message = `The latest request has had no response for ${overdueMs / 1000} s.`;
+  return { ...result, error: new ApiError({ status: 504, code: "REQUEST_TIMED_OUT", message }) };
 }
 
 export type ChangeResult<Name extends ChangeName> =

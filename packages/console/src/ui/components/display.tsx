@@ -24,6 +24,12 @@ export function Unknown({ reason }: { reason?: string | null | undefined }) {
   );
 }
 
+/** The name of a setting, which wraps only after its dots. */
+export function SettingName({ name }: { name: string }) {
+  const parts = name.split(/(?<=\.)/);
+  return <span class="mono">{parts.flatMap((part, index) => [part, <wbr key={index} />])}</span>;
+}
+
 const toneIcons = {
   neutral: Info,
   info: Info,

@@ -1,14 +1,9 @@
 import { ChevronRight } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { matchPath } from "../routing/links.ts";
+import { type LabeledLink, matchPath } from "../routing/links.ts";
 import { currentMatch } from "../routing/location.ts";
 import "./page.css";
-
-export interface LabeledLink {
-  readonly label: string;
-  readonly href: string;
-}
 
 export interface PageProps {
   /** The heading, and the title of the browser's tab. */

@@ -70,6 +70,11 @@ export function link<V extends View>(view: V, ...[values]: LinkArguments<V>): st
   return query.size === 0 ? `/ui/${path}` : `/ui/${path}?${query.toString()}`;
 }
 
+export interface LabeledLink {
+  readonly label: string;
+  readonly href: string;
+}
+
 export interface Match {
   readonly view: View;
   readonly props: Readonly<Record<string, string>>;

@@ -18,6 +18,7 @@ import {
   Stats,
   Table,
   textColumn,
+  Unknown,
   Warnings,
 } from "../../components/index.ts";
 import { hrefWith, setUrlParameters, urlParameter } from "../../routing/location.ts";
@@ -72,14 +73,29 @@ export function BackupsPage() {
               <Backups url={storeUrlOf(brokers)} />
             </>
           ) : (
-            <EmptyState title="This cluster has no object store">
-              Set <code>sordini.object.store.url</code> on every node to start continuous backups.
-            </EmptyState>
+            <NoStore brokers={brokers} />
           )
         }
       </QueryView>
     </ClusterLayout>
   );
+}
+
+function NoStore({ brokers }: { brokers: Brokers }) {
+  const isComplete = brokers.every(({ error }) => error === null);
+  const subject = isComplete ? "This cluster has" : "The brokers that respond have";
+  return (
+    <>
+      <Warnings sentences={brokers.map(describeError)} />
+      <EmptyState title={`${subject} no object store`}>
+        Set <code>sordini.object.store.url</code> on every node to start continuous backups.
+      </EmptyState>
+    </>
+  );
+}
+
+function describeError({ nodeId, error }: Brokers[number]): string | null {
+  return error && `The uploads of broker ${nodeId} are unknown: ${error}`;
 }
 
 function storeUrlOf(brokers: Brokers): string | null {
@@ -93,6 +109,8 @@ function Uploads({ brokers }: { brokers: Brokers }) {
     statuses.reduce((total, each) => total + each[key], 0);
   const failing = brokers.filter(({ status, error }) => error === null && status?.error !== null);
   const names = failing.map(({ nodeId }) => `broker ${nodeId}`).join(", ");
+  const isComplete = brokers.every(({ error }) => error === null);
+  const lagMs = Math.max(...statuses.map(({ behindMs }) => behindMs));
   const schedule = backups?.intervalMs
     ? `Every ${formatDuration(backups.intervalMs)}`
     : "Periodic backups are off";
@@ -107,7 +125,7 @@ function Uploads({ brokers }: { brokers: Brokers }) {
       {failing.length === 0 && backups?.error && (
         <Notice tone="warning">Creating a backup failed: {backups.error}</Notice>
       )}
-      <Warnings sentences={brokers.map(({ error }) => error && `Uploads are unknown: ${error}`)} />
+      <Warnings sentences={brokers.map(describeError)} />
       <Stats>
         <Stat
           label="Last complete backup"
@@ -116,13 +134,13 @@ function Uploads({ brokers }: { brokers: Brokers }) {
         />
         <Stat
           label="Upload lag"
-          value={formatDuration(Math.max(...statuses.map(({ behindMs }) => behindMs)))}
+          value={isComplete ? formatDuration(lagMs) : <Unknown />}
           detail="Up to 5 minutes is normal"
         />
         <Stat
           label="Waiting for upload"
-          value={formatBytes(sum("bytesBehind"))}
-          detail={`In ${formatCount(sum("partitionsBehind"), "partition")}`}
+          value={isComplete ? formatBytes(sum("bytesBehind")) : <Unknown />}
+          detail={isComplete && `In ${formatCount(sum("partitionsBehind"), "partition")}`}
         />
       </Stats>
     </>

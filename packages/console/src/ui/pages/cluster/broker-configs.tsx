@@ -13,6 +13,7 @@ import {
   Notice,
   QueryView,
   SegmentedField,
+  SettingName,
   Table,
   textColumn,
   TextField,
@@ -32,8 +33,8 @@ const columns: readonly Column<ConfigEntry>[] = [
   {
     ...textColumn<ConfigEntry>("Name", ({ key }) => key),
     cell: ({ key, documentation }) => (
-      <span class="mono" title={documentation.replaceAll("`", "")}>
-        {key}
+      <span title={documentation.replaceAll("`", "")}>
+        <SettingName name={key} />
       </span>
     ),
   },

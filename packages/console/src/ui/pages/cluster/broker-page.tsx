@@ -18,13 +18,22 @@ import {
   QueryView,
   Table,
   textColumn,
+  Unknown,
 } from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
 import { cli } from "../../text/cli.ts";
 import { formatBytes, formatCount, formatNumber, unknownValue } from "../../text/format.ts";
 import { BrokerConfigs } from "./broker-configs.tsx";
-import { addressOf, BrokerState, DiskUse, type LogDir } from "./broker-state.tsx";
+import {
+  addressOf,
+  type Broker,
+  BrokerState,
+  type Cluster,
+  DiskUse,
+  type LogDir,
+  NoController,
+} from "./broker-state.tsx";
 import { PlanDialog } from "./plan-dialog.tsx";
 import { StopCheck } from "./stop-check.tsx";
 
@@ -41,9 +50,9 @@ export function BrokerPage({ nodeId }: ViewProps<"broker">) {
       actions={broker && isSordini() && <Actions broker={broker} />}
     >
       <QueryView query={query}>
-        {({ controllerId }) =>
+        {(cluster) =>
           broker ? (
-            <Details broker={broker} isController={controllerId === broker.nodeId} />
+            <Details broker={broker} cluster={cluster} />
           ) : (
             <Card>
               <EmptyState title="No broker with this id is registered" icon={SearchX} />
@@ -55,15 +64,17 @@ export function BrokerPage({ nodeId }: ViewProps<"broker">) {
   );
 }
 
-function Details({ broker, isController }: { broker: BrokerDescription; isController: boolean }) {
+function Details({ broker, cluster }: { broker: Broker; cluster: Cluster }) {
   const { nodeId } = broker;
+  const isControllerKnown = cluster.controllerId !== null || isSordini();
+  const isController = cluster.controllerId === nodeId ? "Yes" : "No";
   const properties = {
     Address: <span class="mono">{addressOf(broker)}</span>,
     Host: isSordini() ? (broker.hostId ?? unknownValue) : undefined,
     Rack: broker.rack ?? unknownValue,
     Replicas: formatNumber(broker.partitions),
     Leaders: formatNumber(broker.leaders),
-    "Active controller": isController ? "Yes" : "No",
+    "Active controller": isControllerKnown ? isController : <Unknown />,
   };
   const links = isSordini() && (
     <>
@@ -77,6 +88,7 @@ function Details({ broker, isController }: { broker: BrokerDescription; isContro
   );
   return (
     <>
+      <NoController cluster={cluster} />
       {broker.fenced && (
         <Notice tone="warning">
           This broker is fenced, which means that it is down, starting or shutting down.
@@ -156,9 +168,13 @@ function MaintenanceDialog(props: { nodeId: number; isOn: boolean; onClose: () =
       title={`${action} of broker ${nodeId}`}
       action={action}
       endpoint="cluster.setMaintenance"
-      input={preview.data ? { nodeId, isOn } : null}
+      input={preview.data && preview.error === null ? { nodeId, isOn } : null}
       command={cli("broker maintenance", [nodeId], { off: !isOn })}
-      success={`Broker ${nodeId} is ${isOn ? "in maintenance" : "active again"}.`}
+      success={({ leadersLeft }) => {
+        if (!isOn) return `Broker ${nodeId} is active again.`;
+        const left = formatCount(leadersLeft, "partition");
+        return `Broker ${nodeId} is in maintenance, and leads ${left}.`;
+      }}
       onClose={onClose}
     >
       <QueryView query={preview}>

@@ -1,21 +1,46 @@
 import type { BrokerDescription } from "@sordini/client";
 import type { Output } from "../../client/calls.ts";
-import { Badge, ProgressBar, type Tone } from "../../components/index.ts";
+import { isSordini } from "../../client/features.ts";
+import { Badge, LinkButton, Notice, ProgressBar, type Tone } from "../../components/index.ts";
+import { link } from "../../routing/links.ts";
 import { formatPercent, unknownValue } from "../../text/format.ts";
 
+export type Cluster = Output<"cluster.describe">;
+export type Broker = Cluster["brokers"][number];
 export type LogDir = Output<"cluster.disks">[number]["logDirs"][number];
 
 /** A health check also warns above this fraction. */
 const diskUsedFractionMax = 0.9;
 
-export function BrokerState({ broker: { fenced, mode } }: { broker: BrokerDescription }) {
+export function BrokerState({ broker }: { broker: Broker }) {
+  const { fenced, isUnreachable, isUp, mode, partitions } = broker;
   return (
     <span class="cluster-inline">
       {fenced && <Badge tone="danger">Fenced</Badge>}
-      {!fenced && mode === "active" && <Badge tone="success">Active</Badge>}
+      {isUnreachable && <Badge tone="danger">Unreachable</Badge>}
+      {isUp && mode === "active" && <Badge tone="success">Active</Badge>}
       {mode === "maintenance" && <Badge tone="warning">Maintenance</Badge>}
-      {mode === "draining" && <Badge tone="warning">Draining</Badge>}
+      {mode === "draining" && partitions > 0 && <Badge tone="warning">Draining</Badge>}
+      {mode === "draining" && partitions === 0 && <Badge>Drained</Badge>}
     </span>
+  );
+}
+
+/** Says that the metadata may be out of date. On Kafka, a missing permission looks the same. */
+export function NoController({ cluster }: { cluster: Cluster }) {
+  if (cluster.controllerId !== null) return null;
+  const action = (
+    <LinkButton small href={link("quorum")}>
+      Show quorum
+    </LinkButton>
+  );
+  return (
+    <Notice tone={isSordini() ? "danger" : "warning"} action={action}>
+      {isSordini()
+        ? "There is no active controller, so dead brokers are not fenced and keep their leaders."
+        : "The active controller is unknown. The quorum is down, or you may not describe it."}{" "}
+      The console has contacted each broker to find out whether it is up.
+    </Notice>
   );
 }
 

@@ -1,6 +1,6 @@
-import type { BrokerDescription, ClusterDescription } from "@sordini/client";
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
+import { isSordini } from "../../client/features.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
   Button,
@@ -15,16 +15,27 @@ import {
   Stats,
   Table,
   textColumn,
+  Unknown,
+  Warnings,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
 import { cli } from "../../text/cli.ts";
-import { formatBytes, formatCount, formatNumber, unknownValue } from "../../text/format.ts";
-import { addressOf, BrokerState, DiskUse, type LogDir, usedFractionOf } from "./broker-state.tsx";
+import { formatBytes, formatCount, formatNumber } from "../../text/format.ts";
+import {
+  addressOf,
+  type Broker,
+  BrokerState,
+  type Cluster,
+  DiskUse,
+  type LogDir,
+  NoController,
+  usedFractionOf,
+} from "./broker-state.tsx";
 import { BrokerLink, ClusterLayout } from "./cluster-layout.tsx";
 import { useVersionColumn } from "./version-column.ts";
 
-type Row = BrokerDescription & { readonly logDirs: readonly LogDir[] };
+type Row = Broker & { readonly logDirs: readonly LogDir[] };
 
 const columns: readonly Column<Row>[] = [
   {
@@ -56,7 +67,7 @@ export function BrokersPage() {
   const disks = useQuery("cluster.disks", {}, { refreshMs: 10_000 });
   const versionColumn = useVersionColumn<Row>();
   const [isElecting, setElecting] = useState(false);
-  const withDisks = (broker: BrokerDescription): Row => ({
+  const withDisks = (broker: Broker): Row => ({
     ...broker,
     logDirs: disks.data?.find(({ nodeId }) => nodeId === broker.nodeId)?.logDirs ?? [],
   });
@@ -71,6 +82,7 @@ export function BrokersPage() {
               {disks.error && !disks.error.isDisconnected && (
                 <Notice tone="neutral">Cannot read the disk use: {disks.error.message}</Notice>
               )}
+              {disks.data && <Warnings sentences={disks.data.map(describeDiskError)} />}
               <Table
                 label="Brokers"
                 rows={description.brokers.map(withDisks)}
@@ -89,24 +101,27 @@ export function BrokersPage() {
   );
 }
 
-function Summary({ cluster }: { cluster: ClusterDescription }) {
+function Summary({ cluster }: { cluster: Cluster }) {
   const { brokers, controllerId, offlinePartitions, metadataVersion } = cluster;
-  const unfenced = brokers.filter(({ fenced }) => !fenced);
+  const up = brokers.filter(({ isUp }) => isUp);
+  const stranded = brokers
+    .filter(({ isUnreachable }) => isUnreachable)
+    .reduce((sum, { leaders }) => sum + leaders, 0);
+  const noController = isSordini() ? "None" : <Unknown />;
   return (
     <>
-      {controllerId === null && (
-        <Notice tone="danger">
-          There is no active controller. A majority of the controllers may be down, and the state of
-          the brokers may be out of date.
-        </Notice>
-      )}
+      <NoController cluster={cluster} />
       <Stats>
-        <Stat label="Brokers up" value={`${unfenced.length} of ${brokers.length}`} />
+        <Stat label="Brokers up" value={`${up.length} of ${brokers.length}`} />
         <Stat
           label="Active controller"
-          value={controllerId === null ? unknownValue : `Node ${controllerId}`}
+          value={controllerId === null ? noController : `Node ${controllerId}`}
         />
-        <Stat label="Offline partitions" value={formatNumber(offlinePartitions)} />
+        <Stat
+          label="Offline partitions"
+          value={formatNumber(offlinePartitions + stranded)}
+          detail={stranded > 0 && `Including ${formatNumber(stranded)} with an unreachable leader`}
+        />
         <Stat label="Metadata version" value={metadataVersion} />
       </Stats>
     </>
@@ -138,6 +153,10 @@ function describeElection(result: Output<"cluster.electLeaders">): string {
   const elected = `Elected ${formatCount(electedCount, "leader")}.`;
   if (firstError === null) return elected;
   return `${elected} ${formatCount(failedCount, "election")} failed: ${firstError}`;
+}
+
+function describeDiskError({ nodeId, error }: Output<"cluster.disks">[number]): string | null {
+  return error && `The disk use of broker ${nodeId} is unknown: ${error}`;
 }
 
 function sizeOf({ logDirs }: Row): number | null {

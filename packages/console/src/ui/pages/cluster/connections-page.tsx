@@ -11,7 +11,6 @@ import {
   SelectField,
   Table,
   textColumn,
-  Warnings,
 } from "../../components/index.ts";
 import { useUrlState } from "../../routing/location.ts";
 import { formatAge, formatCount, unknownValue } from "../../text/format.ts";
@@ -87,19 +86,17 @@ function Connections({ brokers }: { brokers: Brokers }) {
     </>
   );
   return (
-    <>
-      <Warnings sentences={selected.flatMap(warningsOf)} />
-      <Table
-        label="Connections"
-        rows={selected.flatMap(({ connections }) => connections.filter(selects))}
-        columns={columns}
-        rowKey={(each) => `${each.nodeId} ${each.open} ${searchTextOf(each)}`}
-        defaultSort="client"
-        filterBy={searchTextOf}
-        toolbar={toolbar}
-        empty={<EmptyState title="There are no such connections" icon={Unplug} />}
-      />
-    </>
+    <Table
+      label="Connections"
+      rows={selected.flatMap(({ connections }) => connections.filter(selects))}
+      columns={columns}
+      rowKey={(each) => `${each.nodeId} ${each.open} ${searchTextOf(each)}`}
+      defaultSort="client"
+      filterBy={searchTextOf}
+      toolbar={toolbar}
+      empty={<EmptyState title="There are no such connections" icon={Unplug} />}
+      incomplete={selected.flatMap(warningsOf)}
+    />
   );
 }
 

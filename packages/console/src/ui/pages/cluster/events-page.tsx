@@ -1,6 +1,6 @@
-import type { ClusterEvent } from "@sordini/client";
 import { History } from "lucide-preact";
 import { useState } from "preact/hooks";
+import type { DetailedEvent } from "../../../api/endpoints/events.ts";
 import { useDebounced, useStream } from "../../client/hooks.ts";
 import {
   Badge,
@@ -105,7 +105,10 @@ function Events({ timeline }: { timeline: Timeline | null }) {
     <>
       <Warnings sentences={[...failures, ...gaps]} />
       {events.length === 0 ? (
-        <EmptyState title="No events match" icon={History}>
+        <EmptyState
+          title={unreachable.length === 0 ? "No events match" : "No known events match"}
+          icon={History}
+        >
           New events appear here as they happen.
         </EmptyState>
       ) : (
@@ -117,8 +120,8 @@ function Events({ timeline }: { timeline: Timeline | null }) {
       )}
       <p class="cluster-padded muted small">
         {omittedCount > 0 && `This list omits ${formatCount(omittedCount, "older event")}. `}
-        Each node keeps only its recent events, in memory, and uses its own clock. Recording began
-        on {starts.join(", ")}.
+        Each node keeps only its recent events, in memory, and uses its own clock. A summary of a
+        burst knows only its first 100 topics. Recording began on {starts.join(", ")}.
       </p>
     </>
   );
@@ -126,21 +129,24 @@ function Events({ timeline }: { timeline: Timeline | null }) {
 
 const subjectsShownMax = 5;
 
-function EventItem({ event }: { event: ClusterEvent }) {
-  const { timeMs, nodeId, type, level, message } = event;
+function EventItem({ event }: { event: DetailedEvent }) {
+  const { timeMs, nodeId, type, level, message, broker, details } = event;
   const subjects = event.subjects.length > 0 ? event.subjects : [event];
   const links = subjects.flatMap(({ topic, group }) => {
     if (group !== null) return [{ name: group, href: link("group", { group }) }];
     if (topic === null || type === "topic.deleted" || type === "topic.unsaved") return [];
     return [{ name: topic, href: link("topicPartitions", { topic }) }];
   });
+  if (broker !== null && type.startsWith("broker.") && type !== "broker.unregistered") {
+    links.push({ name: `Broker ${broker}`, href: link("broker", { nodeId: broker }) });
+  }
   return (
     <li>
       <time class="muted small" title={formatTimestamp(timeMs)}>
         {formatDateTime(timeMs)}
       </time>
       <Badge tone={level === "warn" ? "warning" : "neutral"}>{type}</Badge>
-      <p>
+      <div>
         {message}
         {links.slice(0, subjectsShownMax).map(({ name, href }) => (
           <span key={href} class="small">
@@ -148,7 +154,15 @@ function EventItem({ event }: { event: ClusterEvent }) {
             <a href={href}>{name}</a>
           </span>
         ))}
-      </p>
+        {details.length > 0 && (
+          <details>
+            <summary class="muted">Partitions</summary>
+            {details.map((detail, index) => (
+              <p key={index}>{detail}</p>
+            ))}
+          </details>
+        )}
+      </div>
       <span class="muted small" title="The node that recorded the event">
         Node {nodeId}
       </span>

@@ -144,7 +144,10 @@ function StopDialog({ drain, onClose }: { drain: number | null; onClose: () => v
           ? cli("broker drain", [drain], { cancel: true })
           : cli("cluster balance", [], { cancel: true })
       }
-      success={isDrain ? `Broker ${drain} accepts replicas again.` : "Stopped balancing."}
+      success={(balancing) => {
+        if (balancing === null) return `Broker ${drain} accepts replicas again.`;
+        return balancing.wasRunning ? "Stopped balancing." : "Balancing had already ended.";
+      }}
       onClose={onClose}
     >
       <p>

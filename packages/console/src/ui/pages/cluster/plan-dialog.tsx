@@ -35,7 +35,8 @@ export function PlanDialog({ drain, children, ...handlers }: PlanDialogProps) {
   const query = useQuery("moves.plan", { drain }, { refreshMs: null });
   const isDrain = drain !== null;
   // Draining an empty broker is useful too, because that keeps new replicas away from it.
-  const isUseful = query.data !== undefined && (isDrain || moveCountOf(query.data) > 0);
+  const isUseful =
+    query.data !== undefined && query.error === null && (isDrain || moveCountOf(query.data) > 0);
   const warning = "The broker loses all of its replicas, and gets none until you stop the drain.";
   return (
     <ChangeDialog
@@ -45,7 +46,10 @@ export function PlanDialog({ drain, children, ...handlers }: PlanDialogProps) {
       input={isUseful ? { drain } : null}
       command={isDrain ? cli("broker drain", [drain]) : cli("cluster balance")}
       warning={isDrain && isUseful ? warning : undefined}
-      success={isDrain ? `Started draining broker ${drain}.` : "Started balancing."}
+      success={({ moveCount }) => {
+        const work = isDrain ? `draining broker ${drain}` : "balancing";
+        return `Started ${work}, with ${formatCount(moveCount, "move")} planned.`;
+      }}
       wide
       {...handlers}
     >
@@ -94,7 +98,7 @@ function Plan({ plan }: { plan: BalancePlan }) {
   return (
     <>
       {moveCount === 0 ? (
-        <p>There is nothing to move.</p>
+        <p>{obstacles.length > 0 ? "No move is possible now." : "There is nothing to move."}</p>
       ) : (
         <p>
           The plan has <strong>{formatCount(moveCount, "move")}</strong>, and copies{" "}

@@ -26,7 +26,8 @@ import { ClusterLayout } from "./cluster-layout.tsx";
 import { StopCheck } from "./stop-check.tsx";
 import { useVersionColumn } from "./version-column.ts";
 
-type Quorum = Output<"cluster.quorum">;
+type Quorum = Extract<Output<"cluster.quorum">, { kind: "described" }>;
+type Leaderless = Extract<Output<"cluster.quorum">, { kind: "leaderless" }>;
 type Replica = Quorum["voters"][number];
 
 const states = {
@@ -54,14 +55,50 @@ export function QuorumPage() {
   return (
     <ClusterLayout actions={action}>
       <QueryView query={query}>
-        {(quorum) => (
-          <>
-            <Summary quorum={quorum} />
-            <Replicas quorum={quorum} />
-          </>
-        )}
+        {(quorum) =>
+          quorum.kind === "leaderless" ? (
+            <WithoutLeader {...quorum} />
+          ) : (
+            <>
+              <Summary quorum={quorum} />
+              <Replicas quorum={quorum} />
+            </>
+          )
+        }
       </QueryView>
     </ClusterLayout>
+  );
+}
+
+const contactColumns: readonly Column<NonNullable<Leaderless["voters"]>[number]>[] = [
+  { id: "node", header: "Node", width: 88, cell: ({ nodeId }) => `Node ${nodeId}` },
+  {
+    id: "state",
+    header: "State",
+    cell: ({ responds }) =>
+      responds ? <Badge>Responds</Badge> : <Badge tone="danger">Unreachable</Badge>,
+  },
+];
+
+/** Only the leader knows the epoch and the lag, so this shows whom a surviving broker reaches. */
+function WithoutLeader({ reason, voters }: Leaderless) {
+  return (
+    <>
+      <Notice tone="danger">
+        <TextWithCode text={reason} />
+      </Notice>
+      {voters !== null && (
+        <Card title="Voters" description="Their lag is unknown until there is a leader." flush>
+          <Table
+            label="Voters"
+            rows={voters}
+            columns={contactColumns}
+            rowKey={({ nodeId }) => nodeId}
+            empty={null}
+          />
+        </Card>
+      )}
+    </>
   );
 }
 

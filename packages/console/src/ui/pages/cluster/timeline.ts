@@ -1,12 +1,11 @@
-import type { ClusterEvent } from "@sordini/client";
-import type { EventUpdate } from "../../../api/endpoints/events.ts";
+import type { DetailedEvent, EventUpdate } from "../../../api/endpoints/events.ts";
 
 export const eventsMax = 500;
 
 /** The updates of one stream, merged. */
 export interface Timeline extends Omit<EventUpdate, "events"> {
   /** The newest events come first. An id is unique within the timeline. */
-  readonly events: readonly (ClusterEvent & { readonly id: number })[];
+  readonly events: readonly (DetailedEvent & { readonly id: number })[];
 }
 
 /** Merges by time, because a node that was unreachable delivers its events late. */

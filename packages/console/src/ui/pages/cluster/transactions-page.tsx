@@ -23,7 +23,7 @@ import { cli } from "../../text/cli.ts";
 import { formatDateTime, formatDuration, partitionName } from "../../text/format.ts";
 import { ClusterLayout, PartitionLink } from "./cluster-layout.tsx";
 
-type Row = Output<"cluster.transactions">[number];
+type Row = Output<"cluster.transactions">["transactions"][number];
 
 const tones: Readonly<Record<TransactionState, Tone>> = {
   Empty: "neutral",
@@ -67,7 +67,7 @@ export function TransactionsPage() {
     <ClusterLayout>
       <Card flush>
         <QueryView query={query}>
-          {(transactions) => (
+          {({ transactions, warnings }) => (
             <Table
               label="Transactions"
               rows={transactions.filter(({ ageMs }) => !onlyOpen || ageMs !== null)}
@@ -76,6 +76,7 @@ export function TransactionsPage() {
               defaultSort="-open-for"
               filterBy={({ transactionalId, state }) => `${transactionalId} ${state}`}
               toolbar={toolbar}
+              incomplete={warnings}
               empty={empty}
             />
           )}

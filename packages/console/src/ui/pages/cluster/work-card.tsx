@@ -35,10 +35,11 @@ export function WorkCard({ drain, isDrained = false, onStop }: WorkCardProps) {
 function Progress({ drain }: { drain: number | null }) {
   const [progress, setProgress] = useState<Output<"moves.follow"> | null>(null);
   // The total omits the moves that have ended, so the bar uses the largest one that it has seen.
-  const [bytesMax, setBytesMax] = useState(0);
+  const [bytesMax, setBytesMax] = useState<number | null>(null);
   const onItem = (item: Output<"moves.follow">) => {
     setProgress(item);
-    setBytesMax((bytes) => Math.max(bytes, item.bytesTotal ?? 0));
+    const { bytesTotal } = item;
+    if (bytesTotal !== null) setBytesMax((bytes) => Math.max(bytes ?? 0, bytesTotal));
   };
   const { error, status } = useStream("moves.follow", { drain }, { onItem });
   if (error && !error.isDisconnected) return <ErrorNotice error={error} />;

@@ -1,92 +1,16 @@
-import type { FindingCode } from "@sordini/model/health";
 import type { ClusterHealth, HealthFinding } from "@sordini/client";
 import { useQuery } from "../../client/hooks.ts";
 import {
   Badge,
   Card,
-  type LabeledLink,
   LinkButton,
   QueryView,
   TextWithCode,
   type Tone,
   ToneIcon,
 } from "../../components/index.ts";
-import { link } from "../../routing/links.ts";
 import { formatCount } from "../../text/format.ts";
-
-const brokers = { label: "Show brokers", href: link("brokers") };
-const quorum = { label: "Show quorum", href: link("quorum") };
-const topics = { label: "Show topics", href: link("topics") };
-const groups = { label: "Show groups", href: link("groups") };
-const queues = { label: "Show queues", href: link("queues") };
-const apps = { label: "Show apps", href: link("apps") };
-const backups = { label: "Show backups", href: link("backups") };
-const moves = { label: "Show moves", href: link("moves") };
-
-/** The view in which each kind of problem can be examined or fixed. */
-const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
-  "cluster-unreachable": brokers,
-  "no-active-controller": quorum,
-  "disk-failed": brokers,
-  "disk-full": brokers,
-  "partitions-offline": topics,
-  "partitions-under-min-isr": topics,
-  "replicas-corrupt": brokers,
-  "replicas-offline": brokers,
-  "hanging-transactions": { label: "Show transactions", href: link("transactions") },
-  "brokers-share-address": brokers,
-  "brokers-down": brokers,
-  "brokers-unresponsive": brokers,
-  "brokers-fenced": brokers,
-  "brokers-degraded": brokers,
-  "voters-down": quorum,
-  "voters-diverged": quorum,
-  "voters-lagging": quorum,
-  "voters-missing": quorum,
-  "controllers-standalone": quorum,
-  "metadata-unreplicated": quorum,
-  "topics-unreplicated": topics,
-  "internal-topics-unreplicated": topics,
-  "partitions-under-replicated": topics,
-  "replicas-on-unregistered-brokers": moves,
-  "disk-nearly-full": brokers,
-  "certificates-expiring": brokers,
-  "security-downgrade-allowed": brokers,
-  "schemas-misconfigured": {
-    label: "Show settings",
-    href: link("topicConfigs", { topic: "_schemas" }),
-  },
-  "clocks-wrong": brokers,
-  "work-paused": brokers,
-  "brokers-refused": brokers,
-  "config-warnings": brokers,
-  "committed-records-quarantined": brokers,
-  "data-quarantined": brokers,
-  "unconfirmed-records-quarantined": brokers,
-  "brokers-in-maintenance": brokers,
-  "replicas-share-hosts": moves,
-  "brokers-draining": moves,
-  "object-store-failing": backups,
-  "objects-lost": backups,
-  "uploads-behind": backups,
-  "restore-unfinished": backups,
-  "backup-overdue": backups,
-  "backup-incomplete": backups,
-  "dead-letters-blocked": queues,
-  "apps-crashed": apps,
-  "apps-blocked": apps,
-  "apps-dropping-records": apps,
-  "apps-failing": apps,
-  "apps-skipping-records": apps,
-  "unread-records-deleted": groups,
-  "unread-records-expiring": groups,
-  "retention-waiting": groups,
-  "jobs-lost": queues,
-  "jobs-expiring": queues,
-  "jobs-expired": queues,
-  "queues-without-workers": queues,
-  "scheduled-jobs-overdue": topics,
-};
+import { linksOf } from "./finding-links.ts";
 
 const severities = {
   critical: { label: "Critical", tone: "danger" },
@@ -101,7 +25,7 @@ export function Health() {
       <QueryView query={query}>
         {(health) => (
           <>
-            <Verdict health={health} />
+            {query.error === null ? <Verdict health={health} /> : <StaleVerdict />}
             <Findings health={health} />
           </>
         )}
@@ -133,6 +57,15 @@ function Findings({ health }: { health: ClusterHealth }) {
         </>
       )}
     </>
+  );
+}
+
+function StaleVerdict() {
+  return (
+    <div class="overview-verdict tone-neutral">
+      <ToneIcon tone="neutral" />
+      <h2 aria-live="polite">The cluster's health is unknown, because the latest check failed</h2>
+    </div>
   );
 }
 
@@ -176,9 +109,8 @@ function verdictOf({ status, findings }: ClusterHealth): { tone: Tone; sentence:
 }
 
 function Finding({ finding }: { finding: HealthFinding }) {
-  const { code, severity, message, advice } = finding;
+  const { severity, message, advice } = finding;
   const { label, tone } = severities[severity];
-  const fix = fixes[code as FindingCode];
   return (
     <li>
       <Badge tone={tone}>{label}</Badge>
@@ -189,10 +121,14 @@ function Finding({ finding }: { finding: HealthFinding }) {
         <p class="muted">
           <TextWithCode text={advice} />
         </p>
+        <div class="overview-links">
+          {linksOf(finding).map(({ label, href }) => (
+            <LinkButton key={href} small href={href}>
+              {label}
+            </LinkButton>
+          ))}
+        </div>
       </div>
-      <LinkButton small href={fix.href}>
-        {fix.label}
-      </LinkButton>
     </li>
   );
 }

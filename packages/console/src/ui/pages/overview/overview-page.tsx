@@ -1,10 +1,20 @@
 import { useQuery } from "../../client/hooks.ts";
-import { Card, CodeBlock, LinkButton, Notice, Page, Stat, Stats } from "../../components/index.ts";
+import {
+  Card,
+  CodeBlock,
+  LinkButton,
+  Notice,
+  Page,
+  Stat,
+  Stats,
+  Unknown,
+} from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { cli, withInput } from "../../text/cli.ts";
 import { formatNumber, unknownValue } from "../../text/format.ts";
 import { Health } from "./health.tsx";
 import { StuckGroups } from "./stuck-groups.tsx";
+import { Stuck } from "./stuck.tsx";
 import { Traffic } from "./traffic.tsx";
 import { Apps, Queues } from "./workloads.tsx";
 import { WorstLag } from "./worst-lag.tsx";
@@ -13,28 +23,34 @@ import "./overview.css";
 export function OverviewPage() {
   const size = useQuery("overview.size", {});
   const lag = useQuery("overview.lag", {}, { refreshMs: 10_000 });
-  const { activeBrokers, brokers, topics, partitions, bootstrap } = size.data ?? {};
+  const apps = useQuery("apps.list", {}, { refreshMs: 10_000 });
+  const queues = useQuery("queues.list", {}, { refreshMs: 10_000 });
+  const { activeBrokers, brokers, topics, partitions, bootstrap, isStale } = size.data ?? {};
+  const brokersUp = brokers === undefined ? unknownValue : `${activeBrokers} of ${brokers}`;
+  const groups = lag.error === null ? lag.data?.groups : null;
+  const age = isStale && "Last known";
   return (
     <Page title="Overview">
       <Health />
       <StuckGroups query={lag} />
+      <Stuck apps={apps} queues={queues} />
       <Stats>
         <Stat
           label="Brokers up"
-          value={brokers === undefined ? unknownValue : `${activeBrokers} of ${brokers}`}
+          value={size.error ? <Unknown reason={size.error.message} /> : brokersUp}
         />
-        <Stat label="Topics" value={formatNumber(topics)} />
-        <Stat label="Partitions" value={formatNumber(partitions)} />
-        <Stat label="Groups" value={formatNumber(lag.data?.groups)} />
+        <Stat label="Topics" value={formatNumber(topics)} detail={age} />
+        <Stat label="Partitions" value={formatNumber(partitions)} detail={age} />
+        <Stat label="Groups" value={groups === null ? <Unknown /> : formatNumber(groups)} />
       </Stats>
       {size.error && !size.error.isDisconnected && (
         <Notice tone="warning">Cannot count the brokers and topics. {size.error.message}</Notice>
       )}
-      {topics === 0 && bootstrap && <FirstSteps bootstrap={bootstrap} />}
+      {topics === 0 && !isStale && bootstrap && <FirstSteps bootstrap={bootstrap} />}
       <Traffic />
       <WorstLag query={lag} />
-      <Apps />
-      <Queues />
+      <Apps query={apps} />
+      <Queues query={queues} />
     </Page>
   );
 }

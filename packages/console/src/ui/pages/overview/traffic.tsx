@@ -48,6 +48,7 @@ export function Traffic({ topic }: { topic?: string }) {
     <QueryView query={query}>
       {({ series, missing }) => (
         <>
+          <MissingBrokers missing={missing} />
           {(topic === undefined || series.length > 0) && (
             <div class="overview-charts">
               {shown.map((chart) => (
@@ -57,7 +58,6 @@ export function Traffic({ topic }: { topic?: string }) {
               ))}
             </div>
           )}
-          <MissingBrokers missing={missing} />
         </>
       )}
     </QueryView>
@@ -69,5 +69,5 @@ function MissingBrokers({ missing }: Pick<Output<"history.read">, "missing">) {
   const names = missing.map(({ nodeId, isUnreachable }) => {
     return `broker ${nodeId} (${isUnreachable ? "no response" : "its console is off"})`;
   });
-  return <Notice tone="neutral">The charts do not include {names.join(", ")}.</Notice>;
+  return <Notice tone="warning">The charts do not include {names.join(", ")}.</Notice>;
 }

@@ -1,78 +1,88 @@
-// The Overview shows these cards only for a cluster that has apps or queues.
+// The Overview omits these cards only for a cluster that is known to have no apps or queues.
 
+import { findQueueObstacle } from "@sordini/model/stuck";
 import type { ComponentChildren } from "preact";
-import { useQuery } from "../../client/hooks.ts";
-import type { ApiError } from "../../client/http.ts";
-import { Card, ErrorNotice, LinkButton, Table, Warnings } from "../../components/index.ts";
+import type { Output } from "../../client/calls.ts";
+import type { Query } from "../../client/hooks.ts";
+import { Card, LinkButton, QueryView, Table } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { appColumns } from "../apps/apps-page.tsx";
 import { queueColumns } from "../queues/queue-table.tsx";
 
 const rowsMax = 5;
-const refresh = { refreshMs: 10_000 };
 
 /** Lists the apps that have crashed, and then those that lag most. */
-export function Apps() {
-  const { data, error } = useQuery("apps.list", {}, refresh);
-  const { apps = [], warnings = [] } = data ?? {};
-  const rows = apps.toSorted(
-    (a, b) =>
-      Number(b.state === "crashed") - Number(a.state === "crashed") || (b.lag ?? 0) - (a.lag ?? 0),
-  );
+export function Apps({ query }: { query: Query<Output<"apps.list">> }) {
   return (
-    <Workloads title="Apps" view="apps" count={apps.length} error={error}>
-      <Warnings sentences={warnings} />
-      <Table
-        label="Apps"
-        urlPrefix="apps-"
-        rows={rows.slice(0, rowsMax)}
-        columns={appColumns}
-        rowKey={({ app }) => app}
-        empty={null}
-      />
+    <Workloads title="Apps" view="apps" query={query} count={query.data?.apps.length}>
+      {({ apps, warnings }) => (
+        <Table
+          label="Apps"
+          urlPrefix="apps-"
+          rows={worstOf(apps, ({ state, lag }) => [state === "crashed", lag])}
+          columns={appColumns}
+          rowKey={({ app }) => app}
+          incomplete={warnings}
+          empty={null}
+        />
+      )}
     </Workloads>
   );
 }
 
-/** Lists the queues with the most unfinished jobs. */
-export function Queues() {
-  const { data, error } = useQuery("queues.list", {}, refresh);
-  const { queues = [], warnings = [] } = data ?? {};
-  const rows = queues.toSorted((a, b) => (b.unfinished ?? 0) - (a.unfinished ?? 0));
+/** Lists the queues that are stuck, and then those with the most unfinished jobs. */
+export function Queues({ query }: { query: Query<Output<"queues.list">> }) {
   return (
-    <Workloads title="Queues" view="queues" count={queues.length} error={error}>
-      <Warnings sentences={warnings} />
-      <Table
-        label="Queues"
-        urlPrefix="queues-"
-        rows={rows.slice(0, rowsMax)}
-        columns={queueColumns()}
-        rowKey={({ group }) => group}
-        empty={null}
-      />
+    <Workloads title="Queues" view="queues" query={query} count={query.data?.queues.length}>
+      {({ queues, warnings }) => (
+        <Table
+          label="Queues"
+          urlPrefix="queues-"
+          rows={worstOf(queues, (queue) => [findQueueObstacle(queue) !== null, queue.unfinished])}
+          columns={queueColumns()}
+          rowKey={({ group }) => group}
+          incomplete={warnings}
+          empty={null}
+        />
+      )}
     </Workloads>
   );
 }
 
-interface WorkloadsProps {
+/** An unknown backlog may be the largest, so it comes before the known ones. */
+function worstOf<Row>(
+  rows: readonly Row[],
+  rankOf: (row: Row) => readonly [isStuck: boolean, backlog: number | null],
+): Row[] {
+  const ranked = rows.map((row) => {
+    const [isStuck, backlog] = rankOf(row);
+    return { row, isStuck, backlog: backlog ?? Number.MAX_SAFE_INTEGER };
+  });
+  ranked.sort((a, b) => Number(b.isStuck) - Number(a.isStuck) || b.backlog - a.backlog);
+  return ranked.slice(0, rowsMax).map(({ row }) => row);
+}
+
+interface WorkloadsProps<Data> {
   readonly title: string;
   readonly view: "apps" | "queues";
-  readonly count: number;
-  readonly error: ApiError | null;
-  readonly children: ComponentChildren;
+  readonly query: Query<Data>;
+  readonly count: number | undefined;
+  readonly children: (data: Data) => ComponentChildren;
 }
 
-function Workloads({ title, view, count, error, children }: WorkloadsProps) {
-  if (count === 0) return null;
+function Workloads<Data extends { warnings: readonly string[] }>(props: WorkloadsProps<Data>) {
+  const { title, view, query, count, children } = props;
+  const isEmpty = query.data === undefined || (count === 0 && query.data.warnings.length === 0);
+  // The connection banner reports a lost node once for the whole page.
+  if (isEmpty && (query.error === null || query.error.isDisconnected)) return null;
   const action = (
     <LinkButton small href={link(view)}>
-      {count > rowsMax ? `All ${count} ${view}` : `All ${view}`}
+      {count !== undefined && count > rowsMax ? `All ${count} ${view}` : `All ${view}`}
     </LinkButton>
   );
   return (
     <Card title={title} actions={action} flush>
-      {!error?.isDisconnected && <ErrorNotice error={error} />}
-      {children}
+      <QueryView query={query}>{children}</QueryView>
     </Card>
   );
 }

@@ -13,6 +13,7 @@ import {
   EmptyState,
   Properties,
   QueryView,
+  SettingName,
   Table,
   TextField,
   TextWithCode,
@@ -76,7 +77,9 @@ const sourceLabels: Readonly<Record<string, string>> = {
 function columnsOf(onEdit: (edit: Edit) => void): Column<ConfigEntry>[] {
   const nameCell = ({ key, documentation }: ConfigEntry) => (
     <>
-      <p class="mono">{key}</p>
+      <p>
+        <SettingName name={key} />
+      </p>
       <p class="muted small topics-documentation">
         <TextWithCode text={documentation} />
       </p>
