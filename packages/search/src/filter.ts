@@ -3,7 +3,7 @@ import { RE2JS } from "re2js";
 import { comparisons, equals } from "./compare.ts";
 import type { SearchedRecord } from "./record.ts";
 import { inZone, timeParts, timestamp } from "./times.ts";
-import { Variables } from "./variables.ts";
+import { type ReadOptions, Variables } from "./variables.ts";
 
 // The library's functions cannot be redefined, so calls are redirected to names with this prefix.
 // Its `matches` backtracks, and its functions for times depend on the machine's time zone.
@@ -63,7 +63,7 @@ type Path = readonly ["key" | "value" | "headers", ...string[]];
  */
 export class Filter {
   readonly #evaluate: (variables: Variables) => unknown;
-  readonly #limitsSize: boolean;
+  readonly #readOptions: ReadOptions;
   #unseen: readonly Path[];
   testedCount = 0;
   matchedCount = 0;
@@ -78,8 +78,9 @@ export class Filter {
   constructor(expression: string, { limitsSize }: { readonly limitsSize: boolean }) {
     const parsed = parse(expression);
     this.#evaluate = parsed;
-    this.#limitsSize = limitsSize;
-    const paths = [...nodesOf(parsed.ast)].map(pathOf).filter((path) => path !== null);
+    const nodes = [...nodesOf(parsed.ast)];
+    const paths = nodes.map(pathOf).filter((path) => path !== null);
+    this.#readOptions = { limitsSize, valueFields: valueFieldsOf(nodes, paths) };
     this.#unseen = limitsSize ? [] : paths;
   }
 
@@ -102,7 +103,7 @@ export class Filter {
 
   /** Returns whether a record matches, or else why the expression failed. */
   #resultOf(record: SearchedRecord): boolean | string {
-    const variables = new Variables(record, this.#limitsSize);
+    const variables = new Variables(record, this.#readOptions);
     // A filter may fail for most records, and their stack traces would take most of its time.
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = 0;
@@ -118,6 +119,14 @@ export class Filter {
       Error.stackTraceLimit = stackTraceLimit;
     }
   }
+}
+
+/** Returns the fields that are selected from `value`, or null if it is also used as a whole. */
+function valueFieldsOf(nodes: readonly ASTNode[], paths: readonly Path[]): string[] | null {
+  const useCount = nodes.filter(({ op, args }) => op === "id" && args === "value").length;
+  const selections = paths.filter((path) => path[0] === "value" && path.length === 2);
+  if (selections.length < useCount) return null;
+  return [...new Set(selections.map(([, name]) => name as string))];
 }
 
 function hasField(variables: Variables, [variable, ...names]: Path): boolean {

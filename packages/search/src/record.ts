@@ -25,7 +25,7 @@ export interface SearchedRecord {
 
 /** Returns a record's key or value, or null if it has none. */
 export function partOf(record: SearchedRecord, side: Side): Part | null {
-  const bytes = record[side];
+  const bytes = side === "key" ? record.key : record.value;
   if (bytes === null) return null;
   return record.decoded(side) ?? guessPart(bytes, side);
 }
@@ -45,7 +45,9 @@ export function guessFormat(bytes: Uint8Array, side: Side): Part["format"] {
   if (!looksLikeText(bytes)) {
     return side === "key" && (bytes.length === 4 || bytes.length === 8) ? "integer" : "binary";
   }
-  const first = bytes.find((byte) => byte > 0x20);
+  let index = 0;
+  while (index < bytes.length && (bytes[index] as number) <= 0x20) index++;
+  const first = bytes[index];
   return first === openingBrace || first === openingBracket ? "json" : "text";
 }
 

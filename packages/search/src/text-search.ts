@@ -6,6 +6,7 @@ import {
   type Part,
   partOf,
   type SearchedRecord,
+  type Side,
 } from "./record.ts";
 import { visibleParts } from "./visible.ts";
 
@@ -37,12 +38,8 @@ export class TextSearch {
   }
 
   matches(record: SearchedRecord): boolean {
-    for (const side of ["key", "value"] as const) {
-      const bytes = record[side];
-      if (bytes === null) continue;
-      const part = isTooLargeToParse(bytes.length) ? null : partOf(record, side);
-      if (this.#isInContent(bytes, part)) return true;
-    }
+    if (this.#isInSide(record, "key", record.key)) return true;
+    if (this.#isInSide(record, "value", record.value)) return true;
     for (const { key, value } of record.headers) {
       if (this.#isIn({ format: "text", text: key })) return true;
       if (value === null) continue;
@@ -50,6 +47,11 @@ export class TextSearch {
       if (this.#isInContent(value, part)) return true;
     }
     return false;
+  }
+
+  #isInSide(record: SearchedRecord, side: Side, bytes: Uint8Array | null): boolean {
+    if (bytes === null) return false;
+    return this.#isInContent(bytes, isTooLargeToParse(bytes.length) ? null : partOf(record, side));
   }
 
   /** `part` is null if the bytes are too large to parse, or to copy for each spelling. */

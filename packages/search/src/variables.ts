@@ -1,16 +1,22 @@
 import { describeTooLarge, isTooLargeToParse, utf8Decode } from "@sordini/base";
 import { partOf, type SearchedRecord, type Side } from "./record.ts";
 
+export interface ReadOptions {
+  readonly limitsSize: boolean;
+  /** The only fields of the value that the expression can reach, or null if it can reach all. */
+  readonly valueFields: readonly string[] | null;
+}
+
 /** The variables of a filter. Each is computed only if the expression uses it. */
 export class Variables {
   readonly #record: SearchedRecord;
-  readonly #limitsSize: boolean;
+  readonly #options: ReadOptions;
   #key: unknown;
   #value: unknown;
 
-  constructor(record: SearchedRecord, limitsSize: boolean) {
+  constructor(record: SearchedRecord, options: ReadOptions) {
     this.#record = record;
-    this.#limitsSize = limitsSize;
+    this.#options = options;
   }
 
   get key(): unknown {
@@ -38,8 +44,9 @@ export class Variables {
   }
 
   #read(side: Side): unknown {
-    const bytes = this.#record[side];
-    if (this.#limitsSize && isTooLargeToParse(bytes?.length ?? 0)) {
+    const { limitsSize, valueFields } = this.#options;
+    const bytes = side === "key" ? this.#record.key : this.#record.value;
+    if (limitsSize && isTooLargeToParse(bytes?.length ?? 0)) {
       throw new Error(describeTooLarge(`The ${side}`));
     }
     const part = partOf(this.#record, side);
@@ -47,7 +54,7 @@ export class Variables {
     if (part.format === "binary") return new Uint8Array(bytes as Uint8Array);
     if (part.format === "text") return part.text;
     try {
-      return withCelTypes(parseExactly(part.text));
+      return parseExactly(part.text, side === "value" ? valueFields : null);
     } catch (error) {
       if (error instanceof SyntaxError) return part.text;
       throw error;
@@ -55,12 +62,15 @@ export class Variables {
   }
 }
 
-/** A reviver makes parsing several times as slow, and only integers of 16 digits need one. */
-function parseExactly(json: string): unknown {
-  if (!/(?:^|[\s:,[-])\d{16}/.test(json)) return JSON.parse(json);
-  return JSON.parse(json, (_key, value: unknown, context?: { readonly source?: string }) => {
-    return typeof value === "number" ? (numberOf(context?.source ?? "") ?? value) : value;
+/** A reviver makes parsing several times as slow, and only numbers beyond 2^53 need one. */
+function parseExactly(json: string, fields: readonly string[] | null): unknown {
+  const conversion = { isRounded: false };
+  const value = withCelTypes(JSON.parse(json), fields, conversion);
+  if (!conversion.isRounded) return value;
+  const exact: unknown = JSON.parse(json, (_key, each: unknown, context?: { source?: string }) => {
+    return typeof each === "number" ? (numberOf(context?.source ?? "") ?? each) : each;
   });
+  return withCelTypes(exact, fields, conversion);
 }
 
 /** Returns the number that a text spells, or null. A whole number is exact. */
@@ -72,13 +82,23 @@ export function numberOf(text: string): number | bigint | null {
   return /^-?\d+(?:\.\d+)?(?:e[+-]?\d+)?$/i.test(text) ? Number(text) : null;
 }
 
-/** Whole numbers become bigints, which are CEL's `int`. */
-function withCelTypes(value: unknown): unknown {
-  if (typeof value === "number") return Number.isSafeInteger(value) ? BigInt(value) : value;
+/** Whole numbers become bigints, which are CEL's `int`. An object keeps only the `fields`. */
+function withCelTypes(
+  value: unknown,
+  fields: readonly string[] | null,
+  conversion: { isRounded: boolean },
+): unknown {
+  if (typeof value === "number") {
+    if (Math.abs(value) > Number.MAX_SAFE_INTEGER) conversion.isRounded = true;
+    return Number.isSafeInteger(value) ? BigInt(value) : value;
+  }
   if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map(withCelTypes);
+  if (Array.isArray(value)) return value.map((item) => withCelTypes(item, null, conversion));
   // The library finds an object's type in its `constructor`, which is also a valid JSON key.
   const map = new Map<string, unknown>();
-  for (const name in value) map.set(name, withCelTypes((value as Record<string, unknown>)[name]));
+  for (const name of fields ?? Object.keys(value)) {
+    if (!Object.hasOwn(value, name)) continue;
+    map.set(name, withCelTypes((value as Record<string, unknown>)[name], null, conversion));
+  }
   return map;
 }

@@ -6,9 +6,15 @@ import { SchemaError } from "../format.ts";
 /** The largest payload that is encoded. Defaults can make it much larger than its JSON text. */
 const payloadBytesMax = 64 << 20;
 
+const quote = 0x22;
+const backslash = 0x5c;
+/** `jsonString` takes the strings of a payload up to this size from one copy of it. */
+const copiedBytesMax = 16 << 10;
+
 export class AvroReader {
   readonly #bytes: Buffer;
   #position = 0;
+  #latin1: string | undefined;
 
   constructor(bytes: Uint8Array) {
     this.#bytes = Buffer.isBuffer(bytes)
@@ -63,12 +69,34 @@ export class AvroReader {
     return this.fixed(this.number());
   }
 
+  byte(): number {
+    return this.#bytes[this.#skip(1)] as number;
+  }
+
   double(): number {
     return this.#bytes.readDoubleLE(this.#skip(8));
   }
 
   string(): string {
+    return this.#stringFrom(this.#skip(this.number()));
+  }
+
+  /** Reads a string as JSON text. Most need neither a call of the decoder nor escapes. */
+  jsonString(): string {
+    const bytes = this.#bytes;
     const start = this.#skip(this.number());
+    const end = this.#position;
+    let isPlain = bytes.length <= copiedBytesMax;
+    for (let index = start; isPlain && index < end; index++) {
+      const byte = bytes[index] as number;
+      isPlain = byte >= 0x20 && byte < 0x80 && byte !== quote && byte !== backslash;
+    }
+    if (!isPlain) return JSON.stringify(this.#stringFrom(start));
+    this.#latin1 ??= bytes.toString("latin1");
+    return `"${this.#latin1.slice(start, end)}"`;
+  }
+
+  #stringFrom(start: number): string {
     const text = this.#bytes.toString("utf8", start, this.#position);
     // Invalid bytes are decoded as U+FFFD, so most strings need no second pass.
     if (text.includes("\ufffd") && !isUtf8(this.#bytes.subarray(start, this.#position))) {

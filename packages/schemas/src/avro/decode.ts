@@ -8,7 +8,7 @@ import {
   isUuid,
   timeTypeOf,
 } from "./logical-types.ts";
-import { type AvroType, branchName, type RecordType, type UnionType } from "./types.ts";
+import { type AvroType, branchName, type Field, type RecordType, type UnionType } from "./types.ts";
 import { isUnambiguous } from "./unions.ts";
 
 /**
@@ -21,6 +21,12 @@ export function avroToJson(type: AvroType, payload: Uint8Array): string {
   if (reader.remaining > 0) throw reader.mismatch(`${reader.remaining} bytes are left over`);
   return text;
 }
+
+const booleans = ["false", "true"];
+
+/** A field of a record, with the JSON text that precedes its value. */
+type Member = Pick<Field, "name" | "type"> & { readonly prefix: string };
+const knownMembers = new WeakMap<RecordType, readonly Member[]>();
 
 /** Converts values to JSON text as it reads them. */
 export class Decoder {
@@ -46,7 +52,7 @@ export class Decoder {
       case "null":
         return "null";
       case "boolean":
-        return this.#choose(["false", "true"], reader.fixed(1).readUint8(), "a boolean");
+        return this.#choose(booleans, reader.byte(), "a boolean");
       case "int":
       case "long":
         return this.#integer(type);
@@ -55,17 +61,17 @@ export class Decoder {
       case "double":
         return formatDouble(reader.double());
       case "string":
-        return this.#string();
+        return reader.jsonString();
       case "bytes":
         return this.#bytes(type, reader.bytes());
       case "fixed":
         return this.#bytes(type, reader.fixed(type.size));
       case "enum":
-        return this.#name(this.#choose(type.symbols, Number(reader.long()), "an enum symbol"));
+        return this.#name(this.#choose(type.symbols, reader.number(), "an enum symbol"));
       case "array":
         return `[${this.#blocks(() => this.value(type.items, depth + 1))}]`;
       case "map":
-        return `{${this.#blocks(() => `${this.#string()}:${this.value(type.values, depth + 1)}`)}}`;
+        return `{${this.#blocks(() => `${reader.jsonString()}:${this.value(type.values, depth + 1)}`)}}`;
       case "record":
         return this.#record(type, depth);
       case "union":
@@ -74,16 +80,13 @@ export class Decoder {
   }
 
   #integer(type: AvroType): string {
-    const value = this.#reader.long();
-    if (type.kind === "int" && BigInt.asIntN(32, value) !== value) {
-      throw this.#reader.mismatch("an int has more than 32 bits");
+    const reader = this.#reader;
+    const value = type.kind === "int" ? reader.number() : reader.long();
+    if (typeof value === "number" && (value | 0) !== value) {
+      throw reader.mismatch("an int has more than 32 bits");
     }
-    const time = timeTypeOf(type)?.format(value) ?? null;
+    const time = timeTypeOf(type)?.format(BigInt(value)) ?? null;
     return time === null ? `${value}` : `"${time}"`;
-  }
-
-  #string(): string {
-    return JSON.stringify(this.#reader.string());
   }
 
   #bytes(type: AvroType, bytes: Buffer): string {
@@ -105,15 +108,17 @@ export class Decoder {
     return items.join(",");
   }
 
-  #record({ fields }: RecordType, depth: number): string {
-    const members = [...fields.values()].map(
-      ({ name, type }) => `${this.#name(name)}:${this.value(type, depth + 1)}`,
-    );
-    return `{${members.join(",")}}`;
+  #record(record: RecordType, depth: number): string {
+    let text = "{";
+    for (const { name, type, prefix } of membersOf(record)) {
+      this.#spend(name.length);
+      text += prefix + this.value(type, depth + 1);
+    }
+    return `${text}}`;
   }
 
   #union(union: UnionType, depth: number): string {
-    const position = Number(this.#reader.long());
+    const position = this.#reader.number();
     const branch = this.#choose(union.branches, position, "a union branch");
     const text = this.value(branch, depth + 1);
     if (isUnambiguous(union, position, text)) return text;
@@ -135,6 +140,16 @@ export class Decoder {
     this.#allowance -= characters;
     if (this.#allowance < 0) throw new SchemaError("The data is too large to convert to JSON");
   }
+}
+
+function membersOf(record: RecordType): readonly Member[] {
+  const known = knownMembers.get(record);
+  if (known !== undefined) return known;
+  const members = Array.from(record.fields.values(), ({ name, type }, index) => {
+    return { name, type, prefix: `${index === 0 ? "" : ","}${JSON.stringify(name)}:` };
+  });
+  knownMembers.set(record, members);
+  return members;
 }
 
 /** Uses the fewest digits that identify the float, so 0.1 is not shown as 0.10000000149011612. */

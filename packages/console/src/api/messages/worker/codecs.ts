@@ -50,14 +50,15 @@ export class Codecs {
 
   /** Returns the codec, or an error that says why there is none. */
   find(key: SchemaKey): FoundCodec | Error {
+    const known = this.#found.get(key);
+    if (known !== undefined) return known;
     const lookup = this.#lookups.get(key);
     if (lookup === undefined) {
       this.missing.add(key);
       return notLookedUp;
     }
     const found =
-      this.#found.get(key) ??
-      ("problem" in lookup ? new Error(lookup.problem) : this.#compile(lookup));
+"problem" in lookup ? new Error(lookup.problem) : this.#compile(lookup);
     this.#found.set(key, found);
     return found;
   }

@@ -18,6 +18,9 @@ export class InspectedRecord implements SearchedRecord {
   readonly partition: number;
   readonly view: RecordSource["view"];
   readonly #source: RecordSource;
+  #key: Uint8Array | null = null;
+  #value: Uint8Array | null = null;
+  #headers: readonly HeaderView[] | null = null;
 
   constructor(source: RecordSource) {
     this.partition = source.partition;
@@ -34,15 +37,15 @@ export class InspectedRecord implements SearchedRecord {
   }
 
   get key(): Uint8Array | null {
-    return this.view.key;
+    return (this.#key ??= this.view.key);
   }
 
   get value(): Uint8Array | null {
-    return this.view.value;
+    return (this.#value ??= this.view.value);
   }
 
   get headers(): readonly HeaderView[] {
-    return this.view.readHeaders();
+    return (this.#headers ??= this.view.readHeaders());
   }
 
   field(side: Side, lengthMax = Infinity): Field | null {
@@ -56,16 +59,33 @@ export class InspectedRecord implements SearchedRecord {
   }
 
   decoded(side: Side): Part | null {
-    const bytes = this.view[side];
+    const bytes = side === "key" ? this.key : this.value;
     if (bytes === null) return null;
-    const isAutomatic = this.#source.decoders[side] === "auto" && !isTooLargeToParse(bytes.length);
-    if (isAutomatic && readRecordFrame(bytes, this.#schemaHeader(side)) === null) return null;
+    const { decoders, codecs } = this.#source;
+    const decoder = side === "key" ? decoders.key : decoders.value;
+    if (decoder === "auto" && !isTooLargeToParse(bytes.length)) {
+      const text = textBySchema(readRecordFrame(bytes, this.#schemaHeader(side)), codecs);
+      return text === null ? null : { format: "json", text };
+    }
     const { format, text } = this.field(side) as Field;
     if (format === "hex") return { format: "binary", text };
     return { format: format === "text" || format === "integer" ? format : "json", text };
   }
 
   #schemaHeader(side: Side): Uint8Array | null | undefined {
+    if (this.headers.length === 0) return undefined;
     return this.headers.findLast(({ key }) => key === schemaIdHeaders[side])?.value;
+  }
+}
+
+/** Returns null if no schema decodes the bytes, which `decode` then shows in a guessed format. */
+function textBySchema(frame: ReturnType<typeof readRecordFrame>, codecs: Codecs): string | null {
+  if (frame === null || frame.id === 0) return null;
+  const found = codecs.find(typeof frame.id === "number" ? frame.id : frame.id.guid);
+  if (found instanceof Error) return null;
+  try {
+    return found.codec.toJson(frame.payload);
+  } catch {
+    return null;
   }
 }
