@@ -71,6 +71,9 @@ describeConsole("searching and exporting records", {}, (fixture) => {
       await searchFor(page, search);
       await expect.poll(async () => (await keys(page)).join(" ")).toBe(found);
     }
+    await send("spelled", [{ value: writeFrame(999, Uint8Array.of(2)) }]);
+    await searchFor(page, "1");
+    await page.getByText("only their bytes were read. Schema 999 is not available").waitFor();
   });
 
   test("text that is copied from the table or the record dialog finds its record", async () => {

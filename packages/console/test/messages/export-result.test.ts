@@ -14,6 +14,7 @@ const complete: PageUpdate<string> = {
   unavailable: [],
   heldBackOffsets: 0,
   filterError: null,
+  schemaProblem: null,
 };
 
 function collect(changes: readonly Partial<PageUpdate<string>>[], start: Start = { at: "newest" }) {
@@ -32,6 +33,7 @@ test.each<[string, Partial<PageUpdate<string>>]>([
   ["The size limit of 1 MiB", { status: "scanning", rows: ["x".repeat(1 << 20)] }],
   ["Partition 2 could not be read", { unavailable: [{ partition: 2, reason: "No leader." }] }],
   ["An open transaction hides 3 offsets", { heldBackOffsets: 3 }],
+  ["could not be decoded", { schemaProblem: "Schema 1 is not available." }],
   ["left out: No such key", { filterError: "No such key" }],
 ])("an export says: %s", async (sentence, change) => {
   expect((await collect([change])).gaps).toEqual([expect.stringContaining(sentence)]);

@@ -2,7 +2,7 @@ import { joinBytes, crc32c } from "@sordini/base";
 import type { Admin } from "@sordini/client";
 import { buildMarkerBatch, readBatchHeader } from "@sordini/records";
 import * as fc from "fast-check";
-import { expect, inject, test } from "vitest";
+import { expect, inject, test, vi } from "vitest";
 import type { Direction, Message, Row } from "../../src/api/messages/model.ts";
 import { type Range, Scan, type ScanOptions } from "../../src/api/messages/scan.ts";
 import { Codecs } from "../../src/api/messages/worker/codecs.ts";
@@ -206,5 +206,32 @@ test.each(["forward", "backward"] as const)(
     const rows = (await readPages([log], reading)).flat();
     expect(rows).toHaveLength(3);
     expect(rows[1]).toMatchObject({ offset: 1, problem: expect.stringContaining("64 MiB") });
+  },
+);
+
+test.each(["forward", "backward"] as const)(
+  "a %s scan reads a batch once, although it needs several steps for it",
+  async (direction) => {
+    const count = 5_000;
+    const bytes = buildBatch(0, Array(count).fill({ value: "a" }));
+    const log = { start: 0, end: count, batches: [bytes], abortedOffsets: [], visible: [] };
+    const readBatches = vi.fn<Admin["readBatches"]>(adminOf([log], 1).readBatches);
+    const isForward = direction === "forward";
+    const scan = new Scan({
+      topic: "t",
+      isolation: "read_committed",
+      rendering: "preview",
+      admin: { readBatches },
+      inspection,
+      direction,
+      ranges: [{ partition: 0, from: isForward ? 0 : count, to: isForward ? count : 0 }],
+      conditions: {},
+      limit: count,
+      decoders: automatic,
+    });
+    const offsets = new Set<number>();
+    while (!scan.isDone) for (const { offset } of await scan.step()) offsets.add(offset);
+    expect(offsets.size).toBe(count);
+    expect(readBatches).toHaveBeenCalledTimes(1);
   },
 );

@@ -105,6 +105,7 @@ export async function* readPage<Form extends Rendering>(
       unavailable: [...snapshot.unavailable, ...scan.unavailable],
       heldBackOffsets: snapshot.heldBackOffsets,
       filterError: scan.filterError,
+      schemaProblem: inspection.schemaProblem,
     };
   }
 }

@@ -28,10 +28,17 @@ export class Inspection {
   readonly #client: Pick<ClientApi, "schemaRegistry">;
   readonly #schemas = new Map<SchemaKey, KnownSchema | { readonly problem: string }>();
   #schemasLength = 0;
+  #hasSkippedSchemas = false;
 
   constructor(worker: MessagesWorker, client: Pick<ClientApi, "schemaRegistry">) {
     this.#worker = worker;
     this.#client = client;
+  }
+
+  /** Why some of the records so far could not be decoded, or null if every schema was found. */
+  get schemaProblem(): string | null {
+    for (const lookup of this.#schemas.values()) if ("problem" in lookup) return lookup.problem;
+    return this.#hasSkippedSchemas ? `They name more than ${schemaLookupsMax} schemas.` : null;
   }
 
   async examine<Form extends Rendering>(request: ExamineRequest<Form>): Promise<Examined<Form>> {
@@ -96,6 +103,7 @@ export class Inspection {
   /** Returns false if no schema is missing, or if the request may look up no more. */
   async #lookUpMissing(missing: readonly SchemaKey[]): Promise<boolean> {
     const wanted = missing.slice(0, schemaLookupsMax - this.#schemas.size);
+    this.#hasSkippedSchemas ||= wanted.length < missing.length;
     if (wanted.length > 0) await this.#lookUpAll(wanted);
     return wanted.length > 0;
   }

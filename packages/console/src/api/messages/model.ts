@@ -129,6 +129,8 @@ export interface PageUpdate<R = Row> extends Notices {
   readonly scannedOffsets: number;
   /** The number of offsets from the page's start to the end of the topic, in its direction. */
   readonly totalOffsets: number;
+  /** Why some records could not be decoded. The conditions have then seen only their bytes. */
+  readonly schemaProblem: string | null;
   /** "timeLimit" means that the scan stopped early, and can be continued from its cursor. */
   readonly status: "scanning" | "full" | "end" | "timeLimit";
 }

@@ -1,4 +1,5 @@
 import type { Admin, Isolation, StoredBatches } from "@sordini/client";
+import { iterateBatches } from "@sordini/records";
 import type { Inspection } from "./inspection.ts";
 import {
   heldBytesMax,
@@ -41,6 +42,12 @@ export interface ScanOptions<Form extends Rendering> {
   readonly limit: number;
 }
 
+/** A chunk has every record from `startOffset` up to, but excluding, `endOffset`. */
+interface Offsets {
+  readonly startOffset: number;
+  readonly endOffset: number;
+}
+
 interface PartitionScan<R> extends PartitionState<R>, Range {
   /**
    * Logs can only be read forward, so a backward scan reads a window of this many offsets below its
@@ -60,6 +67,8 @@ export class Scan<Form extends Rendering> {
   readonly #merge: Merge;
   readonly #partitions: readonly PartitionScan<Renderings[Form]>[];
   #rowsLeft: number;
+  /** The chunks of the latest read, by partition. The worker may need several steps for them. */
+  readonly #latest = new Map<number, Offsets & { readonly chunk: Chunk }>();
   /** The first error of the filter. */
   filterError: string | null = null;
 
@@ -122,7 +131,8 @@ export class Scan<Form extends Rendering> {
     const states = this.#unfinished()
       .filter((state) => cutoff === undefined || merge.compare(state, cutoff) < 0)
       .slice(0, stepPartitionsMax);
-    const chunks = await this.#read(states);
+    const reused = this.#reuse(states);
+    const chunks = reused ?? (await this.#read(states));
     const request = { chunks, direction, conditions, decoders, columns, rendering, capacity };
     const examined = await inspection.examine(request);
     this.filterError ??= examined.filterError;
@@ -132,7 +142,7 @@ export class Scan<Form extends Rendering> {
       state.position = position;
       state.rank = rank;
       state.matches.push(...matches);
-      state.windowOffsets = nextWindowOffsets;
+      if (reused === null) state.windowOffsets = nextWindowOffsets;
     }
     merge.trim(this.#partitions, capacity);
     const settled = merge.takeSettled(this.#partitions, this.#unfinished()[0]);
@@ -155,12 +165,24 @@ export class Scan<Form extends Rendering> {
       .sort(this.#merge.compare);
   }
 
+  /** Returns what is left of the latest read, or null if the earliest partition needs another. */
+  #reuse(states: readonly PartitionScan<unknown>[]): Chunk[] | null {
+    const chunks = states.map(({ partition, position, rank }) => {
+      const read = this.#latest.get(partition);
+      const next = this.#options.direction === "forward" ? position : position - 1;
+      if (read === undefined || next < read.startOffset || next >= read.endOffset) return null;
+      return { ...read.chunk, position, rank, readOffset: Math.min(read.chunk.readOffset, next) };
+    });
+    return chunks[0] ? chunks.filter((chunk) => chunk !== null) : null;
+  }
+
   async #read(states: readonly PartitionScan<unknown>[]): Promise<Chunk[]> {
     const { admin, topic, isolation } = this.#options;
     const bytesMax = Math.min(stepBytesMax, stepPartitionBytesMax * Math.max(1, states.length));
     const positions = states.map((state) => {
       return { topic, partition: state.partition, offset: this.#readOffset(state) };
     });
+    this.#latest.clear();
     const results = await admin.readBatches(positions, { bytesMax, isolation });
     return states.flatMap((state, index) => {
       const { error, bytes, abortedOffsets } = results[index] as StoredBatches;
@@ -169,7 +191,9 @@ export class Scan<Form extends Rendering> {
       if (bytes.length === 0) return [];
       const { partition, position, rank, to } = state;
       const readOffset = this.#readOffset(state);
-      return { partition, position, rank, to, readOffset, bytes, abortedOffsets };
+      const chunk = { partition, position, rank, to, readOffset, bytes, abortedOffsets };
+      this.#latest.set(partition, { chunk, ...offsetsOf(chunk) });
+      return chunk;
     });
   }
 
@@ -177,4 +201,13 @@ export class Scan<Form extends Rendering> {
     if (this.#options.direction === "forward") return position;
     return Math.max(to, position - windowOffsets);
   }
+}
+
+function offsetsOf({ bytes, readOffset }: Chunk): Offsets {
+  let [startOffset, endOffset] = [readOffset, readOffset];
+  for (const { header } of iterateBatches(bytes)) {
+    startOffset = Math.min(startOffset, header.baseOffset);
+    endOffset = header.nextOffset;
+  }
+  return { startOffset, endOffset };
 }

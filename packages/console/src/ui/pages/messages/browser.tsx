@@ -15,6 +15,7 @@ import {
 } from "../../components/index.ts";
 import { formatCount, formatNumber } from "../../text/format.ts";
 import { ColumnPicker } from "./columns.tsx";
+import { describeUndecoded } from "./export-result.ts";
 import { VisibleText } from "./field.tsx";
 import { MessageTable, MissingRecords } from "./message-table.tsx";
 import { currentOrigin, hasConditions, openDialog, type PageInput, select } from "./url-state.ts";
@@ -42,6 +43,9 @@ export function RecordBrowser({ request }: { request: PageInput }) {
     <>
       <ErrorNotice error={stream.error} />
       <MissingRecords notices={progress} />
+      {hasConditions(view) && progress?.schemaProblem && (
+        <Notice tone="warning">{describeUndecoded(progress.schemaProblem)}</Notice>
+      )}
       {progress && <KeyLookup request={request} progress={progress} />}
       <Card flush>
         <div class="messages-status">
@@ -117,6 +121,7 @@ function combine(earlier: Progress | undefined, update: PageUpdate): Progress {
     scannedOffsets: earlier.scannedOffsets + update.scannedOffsets,
     totalOffsets: earlier.scannedOffsets + update.totalOffsets,
     filterError: earlier.filterError ?? update.filterError,
+    schemaProblem: earlier.schemaProblem ?? update.schemaProblem,
   };
 }
 

@@ -42,6 +42,11 @@ export async function collectExport(
   throw new Error("The export ended before it had read all records, so no file was saved.");
 }
 
+/** Warns that a search, a lookup or a CSV file lacks what only a schema could have shown. */
+export function describeUndecoded(schemaProblem: string): string {
+  return `Some records could not be decoded, so only their bytes were read. ${schemaProblem}`;
+}
+
 function checkEnd({ status, direction }: PageUpdate<unknown>, lengthMax: number): string | null {
   if (status === "end") return null;
   const limit = {
@@ -60,7 +65,7 @@ function checkStart({ older }: PageUpdate<unknown>, start: Start): string | null
 }
 
 function describeNotices(update: PageUpdate<unknown>): string[] {
-  const { unavailable, heldBackOffsets, filterError } = update;
+  const { unavailable, heldBackOffsets, filterError, schemaProblem } = update;
   const sentences: string[] = [];
   const [first] = unavailable;
   if (first !== undefined) {
@@ -75,5 +80,6 @@ function describeNotices(update: PageUpdate<unknown>): string[] {
   if (filterError !== null) {
     sentences.push(`The filter failed for some records, which are left out: ${filterError}`);
   }
+  if (schemaProblem !== null) sentences.push(describeUndecoded(schemaProblem));
   return sentences;
 }
