@@ -5,19 +5,28 @@ import { describeConsole } from "./harness.ts";
 const recordCount = 1_500;
 
 describeConsole("an export while a broker is killed", { brokers: 3 }, (fixture) => {
-  test("is complete, or names each partition of which it lacks records", async () => {
+  test.each([
+    {
+      name: "replicated",
+      placement: [
+        [3, 1, 2],
+        [2, 1, 3],
+      ],
+      outcomes: [[], [0]],
+    },
+    { name: "unreplicated", placement: [[3], [2]], outcomes: [[0]] },
+  ])("of a topic that is $name is complete, or says what it lacks", async (each) => {
     const { client, cluster } = fixture;
-    const admin = client.admin();
-    // One partition fails over, one is lost, and one is not affected.
-    const assignments = [[3, 2], [3], [2]].map((replicas, partition) => ({ partition, replicas }));
-    const config = { "min.insync.replicas": "1" };
-    await admin.createTopics([{ name: "large", assignments, config }]);
+    const { name, placement, outcomes } = each;
+    await cluster.start();
+    const assignments = placement.map((replicas, partition) => ({ partition, replicas }));
+    await client.admin().createTopics([{ name, assignments }]);
     await using producer = client.producer({ compression: "none" });
     const value = "x".repeat(20_000);
-    const records = Array.from({ length: recordCount }, (_, n) => ({ value, partition: n % 3 }));
-    await producer.sendMany("large", records);
+    const records = Array.from({ length: recordCount }, (_, n) => ({ value, partition: n % 2 }));
+    await producer.sendMany(name, records);
 
-    const page = await fixture.open("/ui/topics/large?dialog=export");
+    const page = await fixture.open(`/ui/topics/${name}?dialog=export`);
     // The response is larger than all buffers, so the export waits while its reader does.
     await page.exposeFunction("killBroker", () => cluster.node(3).kill());
     await page.evaluate(`{
@@ -42,12 +51,22 @@ describeConsole("an export while a broker is killed", { brokers: 3 }, (fixture) 
     expect(new Set(lines).size).toBe(lines.length);
     const countOf = (partition: number) =>
       lines.filter((line) => line.startsWith(`{"partition":${partition},`)).length;
-    const incomplete = [0, 1, 2].filter((partition) => countOf(partition) < recordCount / 3);
-    expect([[1], [0, 1]]).toContainEqual(incomplete);
-    await dialog.getByText(`Exported ${lines.length.toLocaleString("en")} records.`).waitFor();
-    await dialog.getByText(new RegExp(`Partitions? ${incomplete.join(", ")} could not`)).waitFor();
+    const incomplete = [0, 1].filter((partition) => countOf(partition) < recordCount / 2);
+    expect(outcomes).toContainEqual(incomplete);
+    await page.getByText(`Exported ${lines.length.toLocaleString("en")} records.`).waitFor();
+    const warning = dialog.getByText("Partition 0 could not be read completely");
+    expect(await warning.count()).toBe(incomplete.length);
+  });
 
-    await page.goto(new URL("?partition=1&search=x", page.url()).href);
+  test("a search of only a lost partition does not say that no record matches", async () => {
+    const { client, cluster } = fixture;
+    await cluster.start();
+    const admin = client.admin();
+    await admin.createTopics([{ name: "lost", assignments: [{ partition: 0, replicas: [3] }] }]);
+    await cluster.node(3).kill();
+    const leaderOf = async () => (await admin.describeTopics(["lost"]))[0]?.partitions[0]?.leader;
+    await expect.poll(leaderOf).toBeNull();
+    const page = await fixture.open("/ui/topics/lost?search=x");
     await page.getByText("Nothing found in the records that could be read").waitFor();
   });
 });

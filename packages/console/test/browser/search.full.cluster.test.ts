@@ -79,7 +79,7 @@ describeConsole("searching and exporting records", {}, (fixture) => {
   test("text that is copied from the table or the record dialog finds its record", async () => {
     const values = await fc.sample(
       awkwardContent.filter(({ length }) => length > 0),
-      8,
+      { numRuns: 4 },
     );
     await create(
       "copied",

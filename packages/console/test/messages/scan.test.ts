@@ -213,7 +213,10 @@ test.each(["forward", "backward"] as const)(
   "a %s scan reads a batch once, although it needs several steps for it",
   async (direction) => {
     const count = 5_000;
-    const bytes = buildBatch(0, Array(count).fill({ value: "a" }));
+    const bytes = buildBatch(
+      0,
+      Array.from({ length: count }, () => ({ value: "a" })),
+    );
     const log = { start: 0, end: count, batches: [bytes], abortedOffsets: [], visible: [] };
     const readBatches = vi.fn<Admin["readBatches"]>(adminOf([log], 1).readBatches);
     const isForward = direction === "forward";

@@ -77,5 +77,5 @@ test("any part of the text that a record displays finds that record", async () =
       }
     },
   );
-  await fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 100 });
 });

@@ -57,8 +57,7 @@ export class Codecs {
       this.missing.add(key);
       return notLookedUp;
     }
-    const found =
-"problem" in lookup ? new Error(lookup.problem) : this.#compile(lookup);
+    const found = "problem" in lookup ? new Error(lookup.problem) : this.#compile(lookup);
     this.#found.set(key, found);
     return found;
   }

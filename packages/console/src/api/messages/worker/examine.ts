@@ -129,7 +129,9 @@ class Examiner {
     const batches = [...iterateBatches(chunk.bytes)];
     const endOffset = batches.at(-1)?.header.nextOffset ?? readOffset;
     if (this.#isForward) {
-      const wanted = batches.filter(({ header }) => header.baseOffset < to && header.nextOffset > position);
+      const wanted = batches.filter(
+        ({ header }) => header.baseOffset < to && header.nextOffset > position,
+      );
       if (this.#visit(wanted, chunk, state)) state.position = Math.min(endOffset, to);
       return state;
     }
