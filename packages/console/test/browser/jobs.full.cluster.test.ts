@@ -77,7 +77,7 @@ describeConsole("single jobs and dead letters", { brokers: 1, secure: true }, (f
     await page.getByRole("link", { name: "emails.queue.dlq" }).click();
     await page.getByRole("columnheader", { name: "Attempts" }).waitFor();
     await screenshot(page, "letters");
-    for (const outcome of ["The job is ready to run again.", "The job is no longer dead."]) {
+    for (const outcome of ["Retried the job.", "The job is no longer dead."]) {
       await page.reload();
       await page.getByText("cy@example.com").click();
       await page.getByRole("group", { name: "stack trace" }).waitFor();

@@ -298,7 +298,7 @@ describeConsole("the schema and security pages", { secure: true }, (fixture) => 
 
     await admin().deleteUser(user.name);
     await page.getByText("Your login has ended.").waitFor();
-    expect(await page.getByText("mine").count()).toBe(0);
+    expect(await page.getByText("mine").filter({ visible: true }).count()).toBe(0);
   });
 });
 

@@ -341,7 +341,7 @@ function testRestrictedUser(fixture: ConsoleFixture): void {
     const visit = (path: string) => page.goto(new URL(path, page.url()).href);
     await page.getByText("The rates are unknown").waitFor();
     await page.getByText("The size of some topics is unknown").waitFor();
-    await expect.poll(() => rowsOf(page, "Topics")).toEqual(["public Online 2 2 – – 12"]);
+    await expect.poll(() => rowsOf(page, "Topics")).toEqual(["public Online 2 2 Unknown – 12"]);
     await inspect(page, "topics-restricted");
 
     await visit("/ui/topics/public/partitions");

@@ -16,7 +16,7 @@ import {
 const ofTopic = v.object({ topic: v.string() });
 
 /** `acceptsRisks` is true if the preview has shown risks, and is what `--yes` is in the CLI. */
-const confirmed = v.object({ topic: v.string(), acceptsRisks: v.boolean() });
+const confirmed = v.object({ topic: v.string(), acceptsRisks: v.optional(v.boolean(), false) });
 
 const newTopic = v.object({
   name: v.string(),
