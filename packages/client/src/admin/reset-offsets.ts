@@ -204,7 +204,7 @@ function offsetOf(target: Target, { log, previousOffset, foundOffset }: Partitio
   }
   const { expectedOffset = previousOffset } = target;
   if (expectedOffset !== previousOffset) {
-    const change = `from ${expectedOffset ?? "none"} to ${previousOffset ?? "none"} since the preview`;
+    const change = `from ${expectedOffset ?? "none"} to ${previousOffset ?? "none"}`;
     const message = `Nothing was reset: the offset of ${name} has changed ${change}`;
     throw new SordiniError("INVALID_REQUEST", message, target);
   }
