@@ -1,7 +1,7 @@
 import type { OutgoingRecord } from "@sordini/client";
 import { writeFrame } from "@sordini/schemas/wire";
 import type { Page } from "playwright-core";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { type ConsoleFixture, describeConsole, expectAccessible, screenshot } from "./harness.ts";
 
 const settings = { "offsets.topic.num.partitions": "1" };
@@ -149,7 +149,7 @@ describeConsole("editing and producing records", { settings }, (fixture) => {
     await produce(page, "0 of drafts-0");
   });
 
-  test("the schema dialog keeps its draft too, and shows an error from below the fold", async () => {
+  test("the schema dialog keeps its draft too, and keeps its error in view", async () => {
     const page = await fixture.open("/ui/schemas");
     await page.setViewportSize({ width: 390, height: 560 });
     await button(page, "Register schema").click();
@@ -197,8 +197,11 @@ describeConsole("editing and producing records", { settings }, (fixture) => {
   });
 });
 
-describeConsole("a live tail in a cluster", { brokers: 3, settings }, (fixture) => {
-  test("continues without a partition whose leader has died", async () => {
+// The stalled broker stays the leader of its partition, so only the tail can pass over it.
+const patient = { ...settings, "broker.session.timeout.ms": "300000" };
+
+describeConsole("a live tail in a cluster", { brokers: 3, settings: patient }, (fixture) => {
+  test("continues without a partition whose leader does not respond", async () => {
     const { send } = helpersOf(fixture);
     await fixture.client
       .admin()
@@ -208,13 +211,20 @@ describeConsole("a live tail in a cluster", { brokers: 3, settings }, (fixture) 
     await send("split", [{ key: "first", value: "", partition: 1 }]);
     const page = await fixture.open("/ui/topics/split?live=1");
     await expect.poll(() => column(page, 4)).toEqual(["first"]);
-    await fixture.cluster.node(2).kill();
-    await send("split", [{ key: "second", value: "", partition: 0 }]);
-    await page.getByText("The records of 1 partition are missing (1).").waitFor();
-    await expect.poll(() => column(page, 4)).toEqual(["second", "first"]);
+    // A producer that has sent before needs nothing from the stalled broker.
+    await using producer = fixture.client.producer();
+    await producer.send("split", { key: "early", value: "", partition: 0 });
+    const node = fixture.cluster.node(2);
+    node.signal("SIGSTOP");
+    onTestFinished(() => node.signal("SIGCONT"));
+    await producer.send("split", { key: "second", value: "", partition: 0 });
+    await page
+      .getByText("The records of 1 partition are missing (1). Broker 2 does not respond.")
+      .waitFor();
+    await expect.poll(() => column(page, 4)).toEqual(["second", "early", "first"]);
     await page.getByText("Live", { exact: true }).waitFor();
-    await fixture.cluster.node(2).start();
+    node.signal("SIGCONT");
     await send("split", [{ key: "third", value: "", partition: 1 }]);
-    await expect.poll(() => column(page, 4)).toEqual(["third", "second", "first"]);
+    await expect.poll(() => column(page, 4)).toEqual(["third", "second", "early", "first"]);
   });
 });

@@ -1,5 +1,5 @@
-// JSON cannot express all of a message: it lacks unknown fields, the order of fields, and the way in
-// which each was encoded. So an edit is applied to the original bytes as a three-way merge.
+// JSON cannot express all of a message: it lacks unknown fields, the order of fields, and how each
+// was encoded. So an edit is applied to the original bytes as a three-way merge.
 import type { DescMessage } from "@bufbuild/protobuf";
 import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 

@@ -1,4 +1,4 @@
-// A text area turns every CR LF and every CR into LF, so its value is not the text that it was given.
+// A text area turns every CR LF and every CR into LF, so its value differs from the given text.
 
 /** Returns text as a text area holds it. */
 export function withLineFeeds(text: string): string {

@@ -55,7 +55,7 @@ export function ResendDialog(
         <LetterExplanation group={recipient} isRefused={isRefused} />
       ) : (
         <p>
-          This appends a record with exactly the same key, value and headers, and the current time.{" "}
+          This appends a record with the same key, value and headers, and the current time.{" "}
           {describeAudience(original.headers)}
         </p>
       )}
