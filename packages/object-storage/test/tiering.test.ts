@@ -52,7 +52,9 @@ test("fetches, offsets and backlogs cover both tiers", async () => {
   expect(await topic.offsets(0, 1007, 1019, 1020, 1024)).toEqual([0, 7, 19, 20, -1]);
   const ageMs = expect.closeTo(time.wallMs() - 1005, -1);
   const backlogs = cluster.broker(1).api.describeBacklogs([at(5)], callFrom("test"));
-  expect(await topic.settled(backlogs)).toEqual([{ logStart: 0, highWatermark: 24, ageMs }]);
+  expect(await topic.settled(backlogs)).toEqual([
+    { logStart: 0, highWatermark: 24, ageMs, recordOffset: 5 },
+  ]);
   await topic.write(null, "k=late", 5000);
   await topic.fill(2);
   await topic.offload();

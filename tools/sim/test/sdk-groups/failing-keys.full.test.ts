@@ -86,8 +86,7 @@ test(
     expect((await lagOf(f)).commitAgeMs).toBeGreaterThan(15_000);
     const summaryOf = async () => (await f.sdk.admin().summarizeGroups()).groups[0];
     expect((await summaryOf())?.commitAgeMs).toBeGreaterThan(15_000);
-    await f.process.sleep(50_000);
-    expect((await summaryOf())?.problems).toMatchObject([{ kind: "stalled", recordOffset: 1 }]);
+    expect((await summaryOf())?.problems).toMatchObject([{ kind: "waitingKeys", recordOffset: 1 }]);
     await f.send(1, () => "other");
     await f.until(() => run.done.length === 3);
     await run.close();
