@@ -9,6 +9,8 @@ export interface Part {
   readonly format: "json" | "text" | "integer" | "binary";
   /** For binary data, two hexadecimal digits for each byte. */
   readonly text: string;
+  /** The type of a Protobuf message, which the console shows beside it. */
+  readonly messageName?: string | undefined;
 }
 
 /** What the matcher and the CSV writer need to know about a record. */

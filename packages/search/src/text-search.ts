@@ -4,7 +4,6 @@ import {
   guessFormat,
   guessPart,
   type Part,
-  partOf,
   type SearchedRecord,
   type Side,
 } from "./record.ts";
@@ -23,6 +22,8 @@ const hasPunctuation = new RegExp(punctuation);
 export class TextSearch {
   readonly #inText: RegExp;
   readonly #inJson: RegExp;
+  /** A few characters in upper case, which plain text must contain in order to match. */
+  readonly #word: readonly number[];
   /** The search as hexadecimal digits without spaces, or null if it has other characters. */
   readonly #digits: string | null;
   /** Only such a search can contain a part of an escape such as `\n`, `\xFF` or `U+202E`. */
@@ -32,6 +33,8 @@ export class TextSearch {
     const forms = [...new Set(foldedForms(search))];
     this.#inText = new RegExp(forms.map(textPattern).join("|"), "i");
     this.#inJson = new RegExp(forms.map(jsonPattern).join("|"), "i");
+    const word = /[^\s{}[\],:]{1,8}/.exec(forms.at(-1) as string)?.[0] ?? "";
+    this.#word = Array.from(word, (character) => character.charCodeAt(0));
     const digits = search.replaceAll(/\s/g, "").toLowerCase();
     this.#digits = /^[\da-f]*$/.test(digits) ? digits : null;
     this.#mayHaveEscape = /[\\+]|^[nrtx]|^[\da-f]|u$/i.test(search);
@@ -51,7 +54,11 @@ export class TextSearch {
 
   #isInSide(record: SearchedRecord, side: Side, bytes: Uint8Array | null): boolean {
     if (bytes === null) return false;
-    return this.#isInContent(bytes, isTooLargeToParse(bytes.length) ? null : partOf(record, side));
+    if (isTooLargeToParse(bytes.length)) return this.#isInContent(bytes, null);
+    const decoded = record.decoded(side);
+    if (decoded === null && isPlainWithout(bytes, this.#word)) return false;
+    if (decoded?.messageName && this.#inText.test(decoded.messageName)) return true;
+    return this.#isInContent(bytes, decoded ?? guessPart(bytes, side));
   }
 
   /** `part` is null if the bytes are too large to parse, or to copy for each spelling. */
@@ -85,6 +92,28 @@ export class TextSearch {
     }
     return false;
   }
+}
+
+/** The upper case of each byte of plain text, and 0 for every other byte. */
+const plainUpperCase = Uint8Array.from({ length: 256 }, (_, byte) => {
+  const character = String.fromCharCode(byte);
+  return plain.test(character) ? character.toUpperCase().charCodeAt(0) : 0;
+});
+
+/** Rules out most records in one pass over their bytes, which costs less than decoding them. */
+function isPlainWithout(bytes: Uint8Array, word: readonly number[]): boolean {
+  const [first] = word;
+  if (first === undefined) return false;
+  for (let index = 0; index < bytes.length; index++) {
+    const code = plainUpperCase[bytes[index] as number];
+    if (code === 0) return false;
+    if (code !== first) continue;
+    const end = Math.min(word.length, bytes.length - index);
+    let count = 1;
+    while (count < end && plainUpperCase[bytes[index + count] as number] === word[count]) count++;
+    if (count === word.length) return false;
+  }
+  return true;
 }
 
 function hasMatch(pattern: RegExp, text: string): boolean {

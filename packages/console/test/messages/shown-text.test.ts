@@ -16,7 +16,7 @@ const avro: ResolvedSchema = {
 };
 const protobuf: ResolvedSchema = {
   schemaType: "PROTOBUF",
-  schema: 'syntax = "proto3"; message A { string text = 1; int64 id = 2; }',
+  schema: 'syntax = "proto3"; message OrderRefunded { string text = 1; int64 id = 2; }',
   dependencies: [],
 };
 const schemas = new Map([avro, protobuf].map((resolved, i) => [i + 1, { id: i + 1, resolved }]));
@@ -46,6 +46,7 @@ function shownTexts({ key, value, headers, cells = [] }: Message): string[] {
   const lines = [
     ...[...fields, ...headers.flatMap((header) => header.value ?? [])].map(inlineText),
     ...headers.map(({ name }) => name),
+    ...fields.flatMap(({ messageName }) => messageName ?? []),
     ...cells.map(([, text]) => text.replace(/…$/, "")),
   ];
   return [

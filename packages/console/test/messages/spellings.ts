@@ -7,6 +7,7 @@ const awkwardCharacters = fc.constantFrom(
 
 export const awkwardText = fc.oneof(
   fc.string({ unit: awkwardCharacters }),
+  fc.string(),
   fc.string({ unit: "grapheme", maxLength: 4 }),
 );
 

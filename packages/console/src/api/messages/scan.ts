@@ -67,6 +67,8 @@ export class Scan<Form extends Rendering> {
   readonly #merge: Merge;
   readonly #partitions: readonly PartitionScan<Renderings[Form]>[];
   #rowsLeft: number;
+  /** Each chunk is copied to the worker, so it gets no more than it has lately had time for. */
+  #chunksMax = stepPartitionsMax;
   /** The chunks of the latest read, by partition. The worker may need several steps for them. */
   readonly #latest = new Map<number, Offsets & { readonly chunk: Chunk }>();
   /** The first error of the filter. */
@@ -132,9 +134,14 @@ export class Scan<Form extends Rendering> {
       .filter((state) => cutoff === undefined || merge.compare(state, cutoff) < 0)
       .slice(0, stepPartitionsMax);
     const reused = this.#reuse(states);
-    const chunks = reused ?? (await this.#read(states));
+    const chunks = (reused ?? (await this.#read(states))).slice(0, this.#chunksMax);
     const request = { chunks, direction, conditions, decoders, columns, rendering, capacity };
     const examined = await inspection.examine(request);
+    const examinedCount = examined.partitions.length;
+    this.#chunksMax =
+      examinedCount < chunks.length
+        ? examinedCount
+        : Math.min(2 * this.#chunksMax, stepPartitionsMax);
     this.filterError ??= examined.filterError;
     for (const { partition, position, rank, matches, nextWindowOffsets } of examined.partitions) {
       const state = states.find((each) => each.partition === partition);

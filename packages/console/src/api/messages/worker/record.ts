@@ -64,12 +64,15 @@ export class InspectedRecord implements SearchedRecord {
     const { decoders, codecs } = this.#source;
     const decoder = side === "key" ? decoders.key : decoders.value;
     if (decoder === "auto" && !isTooLargeToParse(bytes.length)) {
-      const text = textBySchema(readRecordFrame(bytes, this.#schemaHeader(side)), codecs);
-      return text === null ? null : { format: "json", text };
+      return partBySchema(readRecordFrame(bytes, this.#schemaHeader(side)), codecs);
     }
-    const { format, text } = this.field(side) as Field;
+    const { format, text, messageName } = this.field(side) as Field;
     if (format === "hex") return { format: "binary", text };
-    return { format: format === "text" || format === "integer" ? format : "json", text };
+    return {
+      format: format === "text" || format === "integer" ? format : "json",
+      text,
+      messageName,
+    };
   }
 
   #schemaHeader(side: Side): Uint8Array | null | undefined {
@@ -79,12 +82,13 @@ export class InspectedRecord implements SearchedRecord {
 }
 
 /** Returns null if no schema decodes the bytes, which `decode` then shows in a guessed format. */
-function textBySchema(frame: ReturnType<typeof readRecordFrame>, codecs: Codecs): string | null {
+function partBySchema(frame: ReturnType<typeof readRecordFrame>, codecs: Codecs): Part | null {
   if (frame === null || frame.id === 0) return null;
   const found = codecs.find(typeof frame.id === "number" ? frame.id : frame.id.guid);
   if (found instanceof Error) return null;
   try {
-    return found.codec.toJson(frame.payload);
+    const text = found.codec.toJson(frame.payload);
+    return { format: "json", text, messageName: found.codec.messageTypes?.nameOf(frame.payload) };
   } catch {
     return null;
   }
