@@ -11,6 +11,7 @@ import {
   type TopicPartition,
 } from "@sordini/client";
 import { awaitedAppsIn, stoppedAppAdvice } from "@sordini/model";
+import { type GroupProblem, needsAttention } from "@sordini/model/group-progress";
 import { appsAmong, isNamedAfterApp, statusTopicOf } from "@sordini/model/internal-topics";
 import { ownMetadataOf } from "../contracts/commit-metadata.ts";
 import type { NodeCounts } from "../contracts/task.ts";
@@ -53,6 +54,8 @@ export interface AppSummary extends Progress {
   /** "unknown" if its group cannot be read, or if it is empty and the status topic cannot be. */
   readonly state: AppState;
   readonly instanceCount: number | null;
+  /** @internal The problems of the app's group that need attention, the most urgent one first. */
+  readonly problems: readonly GroupProblem[];
   /** Also null if the status topic cannot be read. */
   readonly lastError: AppError | null;
 }
@@ -60,6 +63,8 @@ export interface AppSummary extends Progress {
 export interface AppReport extends AppDescription, DetailedProgress {
   readonly app: string;
   readonly state: AppState;
+  /** @internal The problems of the app's group that need attention, the most urgent one first. */
+  readonly problems: readonly GroupProblem[];
   /** It remains after the app has recovered, until a reset. */
   readonly lastError: AppError | null;
   /** The totals of each of `nodes`, or null if no task has committed any. */
@@ -130,6 +135,7 @@ export async function listApps(
       state: group === undefined ? "unknown" : stateOf(group.state, outcome),
       lastError: outcome?.lastError ?? null,
       instanceCount: group?.members ?? null,
+      problems: problemsOf(group),
       ...progressOf(offsets ?? [], group === undefined ? [] : [group]),
       watermarkMs: watermarkOf(withoutEmptyTasks(offsets ?? [])),
     };
@@ -184,6 +190,7 @@ export function reportOf({ app, description, group, committed, outcome }: Publis
   return {
     app,
     state: stateOf(group?.state ?? "Empty", outcome),
+    problems: problemsOf(group),
     lastError: outcome.lastError,
     nodeCounts: nodeCountsOf(description, offsets),
     ...progressOf(offsets, partitions),
@@ -240,6 +247,11 @@ function nodeCountsOf({ nodes }: AppDescription, offsets: readonly GroupOffset[]
     const parts = ids.flatMap((id) => totals.get(id) ?? []);
     return parts.length === 0 ? null : parts.reduce(addNodeCounts);
   });
+}
+
+/** Without a group, the app's state or a warning says that nothing is known. */
+function problemsOf(group: Pick<GroupLag, "problems"> | undefined): GroupProblem[] {
+  return group === undefined ? [] : group.problems.filter(needsAttention);
 }
 
 function stateOf(state: GroupState, outcome: AppOutcome | null): AppState {

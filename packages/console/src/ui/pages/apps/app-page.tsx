@@ -29,6 +29,7 @@ import {
   formatTime,
 } from "../../text/format.ts";
 import { LagChart } from "../groups/lag.tsx";
+import { Problems } from "../groups/problems.tsx";
 import { LookupDialog } from "./lookup-dialog.tsx";
 import { type App, AppStateBadge, progressColumns } from "./progress.tsx";
 import { ResetAppDialog } from "./reset-dialog.tsx";
@@ -53,7 +54,7 @@ export function AppPage({ app }: ViewProps<"app">) {
     <Page
       title={app}
       breadcrumbs={[{ label: "Streams apps", href: link("apps") }]}
-      badges={query.data && <AppStateBadge state={query.data.state} />}
+      badges={query.data && <AppStateBadge app={query.data} />}
       actions={query.data && actions}
     >
       <QueryView query={query}>{(report) => <Sections app={report} />}</QueryView>
@@ -73,6 +74,7 @@ function Sections({ app }: { app: App }) {
   return (
     <>
       <LastError app={app} />
+      <Problems problems={app.problems} />
       {app.warnings.map((warning) => (
         <Notice key={warning} tone="warning">
           <TextWithCode text={warning} />

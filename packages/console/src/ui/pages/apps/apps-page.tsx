@@ -57,7 +57,7 @@ export const appColumns: readonly Column<Output<"apps.list">["apps"][number]>[] 
     header: "State",
     width: 116,
     sortBy: ({ state }) => state,
-    cell: ({ state }) => <AppStateBadge state={state} />,
+    cell: (app) => <AppStateBadge app={app} />,
   },
   numberColumn("Instances", (row) => row.instanceCount, { wideOnly: true }),
   ...progressColumns,

@@ -1,6 +1,7 @@
 import type { Output } from "../../client/calls.ts";
 import { Badge, type Column, numberColumn } from "../../components/index.ts";
 import { formatDateTime } from "../../text/format.ts";
+import { ProblemBadge } from "../groups/problems.tsx";
 
 export type App = Output<"apps.describe">;
 
@@ -12,7 +13,13 @@ const states = {
   unknown: { tone: "neutral", label: "Unknown" },
 } as const;
 
-export function AppStateBadge({ state }: Pick<App, "state">) {
+export function AppStateBadge({
+  app: { state, problems },
+}: {
+  app: Pick<App, "state" | "problems">;
+}) {
+  // An app that runs without making progress must not look healthy.
+  if (state === "running" && problems[0]) return <ProblemBadge problem={problems[0]} />;
   return <Badge tone={states[state].tone}>{states[state].label}</Badge>;
 }
 

@@ -11,7 +11,7 @@ import { queueColumns } from "../queues/queue-table.tsx";
 
 const rowsMax = 5;
 
-/** Lists the apps that have crashed, and then those that lag most. */
+/** Lists the apps that have crashed or are stuck, and then those that lag most. */
 export function Apps({ query }: { query: Query<Output<"apps.list">> }) {
   return (
     <Workloads title="Apps" view="apps" query={query} count={query.data?.apps.length}>
@@ -19,7 +19,10 @@ export function Apps({ query }: { query: Query<Output<"apps.list">> }) {
         <Table
           label="Apps"
           urlPrefix="apps-"
-          rows={worstOf(apps, ({ state, lag }) => [state === "crashed", lag])}
+          rows={worstOf(apps, (app) => [
+            app.state === "crashed" || app.problems.length > 0,
+            app.lag,
+          ])}
           columns={appColumns}
           rowKey={({ app }) => app}
           incomplete={warnings}
