@@ -44,7 +44,6 @@ export function inUnitOfSetting(key: string, value: string): string | { readonly
   if (unit === undefined) return value;
   const amount = parseMilliseconds(value) / parseMilliseconds(`1${unit}`);
   if (Number.isSafeInteger(amount)) return String(amount);
-  return {
-    mistake: `Expected a whole number of ${suffix}, or a duration that equals one, such as 12h or 7d.`,
-  };
+  const expected = `a whole number of ${suffix}, or a duration that equals one, such as 12h or 7d`;
+  return { mistake: `Expected ${expected}.` };
 }

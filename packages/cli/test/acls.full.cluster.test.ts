@@ -112,7 +112,7 @@ describe("sordini acl", () => {
     expect(await rowsOf("acl list --principal bi")).toHaveLength(3);
   });
 
-  test("a principal's list includes the ACLs for everyone, and a repeated ACL is reported", async () => {
+  test("list includes the ACLs for everyone, and allow reports those that exist", async () => {
     await rowsOf("acl allow shop shop-admin * --topic carts --operation read");
     expect(await rowsOf("acl list --principal shop")).toEqual([
       "allow User:shop read topic:carts literal *",

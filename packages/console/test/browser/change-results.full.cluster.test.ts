@@ -45,7 +45,7 @@ async function addDeadJobs({ client }: ConsoleFixture, topic: string, count: num
 }
 
 function testPurges(fixture: ConsoleFixture): void {
-  test("a purge removes only the topic, the jobs and the dead jobs that were confirmed", async () => {
+  test("a purge removes only the jobs and dead jobs that were confirmed", async () => {
     const admin = fixture.client.admin();
     const group = "mails.queue";
     await addDeadJobs(fixture, "mails", 2);

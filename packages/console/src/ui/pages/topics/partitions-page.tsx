@@ -70,7 +70,7 @@ function Partitions({ topic, partitions }: Props) {
     sizes.error && `The sizes are unknown: ${sizes.error.message}`,
     ...(sizes.data?.warnings ?? []),
     offline > 0
-      ? `The records and the size of ${formatCount(offline, "partition")} without a leader are unknown.`
+      ? `The records and size of ${formatCount(offline, "partition")} without a leader are unknown.`
       : null,
   ];
   const records = sumOf(rows, recordsOf);
