@@ -102,6 +102,6 @@ export interface RecordedEvent extends ClusterEvent {
   readonly level: EventTypeRow["level"];
   /** The number of events that this entry stands for. */
   readonly count: number;
-  /** The topics or groups of a summary, most frequent first and internal last. Otherwise it is empty. */
+  /** Empty unless this is a summary. The most frequent come first, and internal topics last. */
   readonly subjects: readonly SubjectCount[];
 }
