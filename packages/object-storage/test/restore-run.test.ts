@@ -242,18 +242,19 @@ test("retention counts from the run that opens a topic", async () => {
 });
 
 test.each([
-  { reason: "is too large to parse", extra: `"${"x".repeat(1 << 20)}"` },
-  { reason: "cannot be parsed", extra: "[".repeat(100_000) + "]".repeat(100_000) },
-])("an app's entry that $reason is restored unchanged", async ({ reason, extra }) => {
+  { size: "large", extra: `"${"x".repeat(1 << 20)}"`, id: "a" },
+  { size: "deep", extra: "[".repeat(100_000) + "]".repeat(100_000), id: "new-a" },
+])("a very $size entry of an app is restored whole", async ({ extra, id }) => {
   const f = await fixtureWith("a");
   const header = JSON.stringify({ format, kind: "header", app: "shop" });
   const entry = (id: string, more = "0") =>
     `{"format":"${format}","topicIds":{"a":"${id}"},"sourceStarts":[],"more":${more}}`;
   await f.addTopic("shop-metadata", [header, entry("a", extra), "{", entry("a")]);
   await f.restore();
-  expect(f.values.get("shop-metadata")).toEqual([header, entry("a", extra), "{", entry("new-a")]);
+  expect(f.values.get("shop-metadata")).toEqual([header, entry(id, extra), "{", entry("new-a")]);
   expect(f.steps.toSorted()).toEqual(["open a", "open shop-metadata"]);
-  expect(f.notes).toEqual([expect.stringMatching(`offset 1 of shop-metadata .* ${reason}`)]);
+  const note = expect.stringMatching("offset 1 of shop-metadata .* is too large to parse");
+  expect(f.notes).toEqual(id === "a" ? [note] : []);
 });
 
 test("records that the cluster cannot parse keep only their own topics closed", async () => {

@@ -21,7 +21,7 @@ type Event =
   | { readonly side: "consumer"; readonly event: consumer.Event };
 
 const events: fc.Arbitrary<readonly Event[]> = fc
-  .tuple(classic.events, consumer.events, fc.iterator(fc.boolean()))
+  .tuple(classic.events, consumer.events, fc.iterator(fc.boolean(), { minLength: Infinity }))
   .map(([ofClassic, ofConsumer, coins]) => {
     const left: Event[][] = [
       ofClassic.map((event) => ({ side: "classic", event })),
@@ -83,7 +83,7 @@ describe("a group with members of both protocols", () => {
   });
 
   test("converges once the failures stop, whichever members remain (L5)", async () => {
-    const property = fc.property(events, fc.boolean(), fc.boolean(), (history, ...stay) => {
+    const property = fc.property(events, fc.tuple(fc.boolean(), fc.boolean()), (history, stay) => {
       const mixed = new Mixed();
       for (const event of history) mixed.apply(event);
       const sides = ["classic", "consumer"] as const;

@@ -68,7 +68,7 @@ export function withNewTopicIds(
   try {
     return rewrite(ports, batch, options);
   } catch (error) {
-    // The content decides what is thrown. For example, deeply nested JSON overflows the stack.
+    // The content decides what is thrown. For example, the records may no longer fit into a batch.
     const isTooLarge = error instanceof DecompressedTooLargeError;
     options.onUnparsed(
       isTooLarge ? describeTooLarge("It") : `It cannot be parsed: ${String(error)}.`,

@@ -251,7 +251,9 @@ describe("slow and hostile clients", () => {
     });
     const chunk = `${chunkBytes.toString(16)}\r\n${"x".repeat(chunkBytes)}\r\n`;
     stream.push("POST / HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n");
-    stream.push(`${chunk.repeat(1_000)}0\r\n\r\n`);
+    // Node joins the chunks that arrive in one read.
+    for (let count = 0; count < 1_000; count++) stream.push(chunk);
+    stream.push("0\r\n\r\n");
     expect(await body.promise.then(({ length }) => length).catch(() => "refused")).toBe(expected);
     expect(stream.destroyed).toBe(expected === "refused");
   });
