@@ -174,6 +174,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "search",
       "export",
     ],
+    testImports: ["console"],
   },
   sim: {
     purity: "edge",
