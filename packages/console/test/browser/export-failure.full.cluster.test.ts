@@ -39,7 +39,8 @@ describeConsole("an export while a broker is killed", { brokers: 3 }, (fixture) 
           if (length <= 100_000 && (length += chunk.length) > 100_000) await killBroker();
           controller.enqueue(chunk);
         };
-        return new Response(response.body.pipeThrough(new TransformStream({ transform })), response);
+        const body = response.body.pipeThrough(new TransformStream({ transform }));
+        return new Response(body, response);
       };
     }`);
     const dialog = page.getByRole("dialog");

@@ -70,8 +70,10 @@ export class Decoder {
         return this.#name(this.#choose(type.symbols, reader.number(), "an enum symbol"));
       case "array":
         return `[${this.#blocks(() => this.value(type.items, depth + 1))}]`;
-      case "map":
-        return `{${this.#blocks(() => `${reader.jsonString()}:${this.value(type.values, depth + 1)}`)}}`;
+      case "map": {
+        const readEntry = () => `${reader.jsonString()}:${this.value(type.values, depth + 1)}`;
+        return `{${this.#blocks(readEntry)}}`;
+      }
       case "record":
         return this.#record(type, depth);
       case "union":
