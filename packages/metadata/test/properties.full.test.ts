@@ -85,7 +85,7 @@ describe("properties of random histories", () => {
     );
   });
 
-  test("topic ids, broker epochs and producer ids are never assigned twice (I29, I46)", async () => {
+  test("topic ids, broker epochs and producer ids are never reused (I29, I46)", async () => {
     await fc.assert(
       fc.property(history, (steps) => {
         const given = steps.flatMap((step) => step.records).flatMap(assignedIds);

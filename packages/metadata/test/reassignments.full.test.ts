@@ -229,7 +229,7 @@ describe("in random histories", () => {
     !isCancellation(transition) &&
     originalReplicas(transition.was).some((id) => !transition.now.replicas.includes(id));
 
-  test("O1: a move completes with a leader, its new replicas and enough others in sync", async () => {
+  test("O1: a move completes with a leader, its new replicas and enough in sync", async () => {
     await always((transition) => {
       if (!hasCompleted(transition)) return;
       const { was, now, after } = transition;
@@ -242,7 +242,7 @@ describe("in random histories", () => {
     });
   });
 
-  test("O2: no move goes on when it could complete, whichever change made that possible", async () => {
+  test("O2: no move goes on when it could complete, whichever change allowed that", async () => {
     await always(({ now, after }) => {
       if (now.reassignment === undefined || now.leader === -1) return;
       const { adding, original } = now.reassignment;
@@ -259,7 +259,7 @@ describe("in random histories", () => {
     });
   });
 
-  test("O3: no reassignment and no change of a broker's mode takes a partition offline", async () => {
+  test("O3: no reassignment or change of a broker's mode takes a partition offline", async () => {
     const kinds = ["alterReassignments", "alterReplicationFactor", "setBrokerMode"];
     await always(({ command, was, now }) => {
       if (!kinds.includes(command.kind) || was.leader === -1) return;
@@ -283,7 +283,7 @@ describe("in random histories", () => {
     });
   });
 
-  test("a draining broker gets no new replica, and a repeated command changes nothing", async () => {
+  test("a draining broker gets no new replica, and a repetition changes nothing", async () => {
     const kinds = ["alterReassignments", "alterReplicationFactor", "setBrokerMode"];
     const property = fc.property(history, (steps) => {
       for (const { before, after, command } of steps) {

@@ -189,7 +189,7 @@ describe("I28: the table is a function of the log", () => {
       });
     });
 
-  test("a snapshot plus the later batches equals a full replay, and checks change nothing", async () => {
+  test("a snapshot plus later batches equals a replay, and checks change nothing", async () => {
     await fc.assert(
       fc.property(log, fc.nat(60), (batches, split) => {
         const full = new ProducerTable();

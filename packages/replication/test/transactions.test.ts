@@ -109,7 +109,7 @@ describe("the transactions of a log", () => {
     await fc.assert(property);
   });
 
-  test("a snapshot is not changed by later batches, and with them equals a full replay", async () => {
+  test("a snapshot is not changed by later batches, and with them equals a replay", async () => {
     const property = fc.property(logs, fc.nat(80), (log, split) => {
       const live = replayed(log.slice(0, split));
       const snapshot = live.snapshot();

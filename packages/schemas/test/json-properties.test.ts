@@ -65,7 +65,7 @@ function merge(parts: readonly object[]): object {
   return Object.assign({}, ...parts) as object;
 }
 
-test("a schema is compatible with itself, and its translation accepts the same values", async () => {
+test("a schema is compatible with itself, and its translation takes the same values", async () => {
   const ajv = new Ajv({ strict: false, validateSchema: false, code: { optimize: false } });
   const values = await fc.sample(value, { numRuns: 400 });
   const property = fc.property(keywords(2).map(merge), (original) => {

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from "node:v8";
 import { runtimeSupports, supports } from "@sordini/platform";
 
-/** The flags were measured on Node 26. A later Node may lack one, and would then refuse to start. */
+/** The flags are for Node 26. A later Node may lack one, and would then refuse to start. */
 const needsTuning = runtimeSupports.nodeFlags && Number.parseInt(process.versions.node) === 26;
 
 const collectorFlags = [

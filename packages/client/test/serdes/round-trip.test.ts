@@ -166,7 +166,7 @@ test.each<[string, AnySerde, (bytes: number[]) => number[]]>([
   await fc.assert(property);
 });
 
-test("JSON keeps the digits of an integer or throws, unless its schema ignores the field", async () => {
+test("JSON keeps an integer's digits or throws, unless its schema ignores the field", async () => {
   const numbers = zodField(z.number());
   const [exact, ignoring] = [zodField(z.coerce.bigint()), json(z.object({}))];
   const property = fc.property(long, (f) => {

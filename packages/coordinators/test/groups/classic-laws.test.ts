@@ -13,7 +13,7 @@ function clientsAfter(history: readonly Event[]): Clients {
 }
 
 describe("a classic group under any sequence of client actions and failures", () => {
-  test("never has two owners of a partition in a generation (I39) or loses an offset (I41)", async () => {
+  test("gives a partition one owner per generation (I39), and loses no offset (I41)", async () => {
     const property = fc.property(events, (history) => {
       const clients = new Clients();
       let before = partitions.map(() => 0);

@@ -141,7 +141,7 @@ test("a second run moves nothing, whatever the members prefer by then", async ()
   await fc.assert(property, { numRuns: 65 * inject("runsFactor") });
 });
 
-test("no balanced assignment moves fewer units, or as few and follows more preferences", async () => {
+test("no balanced assignment moves fewer units, or as few with more preferences", async () => {
   const member = fc.record({ target: partitions(3), preferred: partitions(3) });
   const members = fc.array(member, { minLength: 1, maxLength: 3 });
   const property = fc.property(counts(4), members, (topics, specs) => {

@@ -103,7 +103,7 @@ test("a new leader computes the planned image, however the log has been compacte
   await fc.assert(property, runs);
 });
 
-test("an id never means two schemas, even across deletions, compactions and failovers", async () => {
+test("an id never means two schemas, even after deletions, compactions and failovers", async () => {
   const failover = compaction.map(
     (options): Step =>
       (registry) => {
@@ -126,7 +126,7 @@ test("an id never means two schemas, even across deletions, compactions and fail
   await fc.assert(property, runs);
 });
 
-test("stored schemas and their ids correspond one to one, and their references resolve", async () => {
+test("stored schemas and ids correspond one to one, and their references resolve", async () => {
   const property = fc.property(historyOf(registration, change, importing), (steps) => {
     const registry = new Registry();
     for (const step of steps) {

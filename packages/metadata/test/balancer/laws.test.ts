@@ -103,7 +103,7 @@ test("a plan that is applied gets no second plan", async () => {
   );
 });
 
-test("without constraints, each topic, all replicas and the leaders end within one of even", async () => {
+test("without constraints, topics, replicas and leaders end within one of even", async () => {
   await fc.assert(
     fc.property(plainClusters, (cluster) => {
       const after = applied(cluster, planFor(cluster));

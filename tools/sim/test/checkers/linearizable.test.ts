@@ -164,7 +164,7 @@ describe("a topic", () => {
 describe("properties", () => {
   const seeds = fc.nat();
 
-  test("a sequential history is accepted even if its operations are stretched to overlap", async () => {
+  test("a sequential history is accepted even with operations stretched to overlap", async () => {
     await fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 40 }), (seed, count) => {
         const history = stretched(new Prng(seed), count);

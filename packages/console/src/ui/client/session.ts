@@ -6,7 +6,7 @@ import { type ApiError, isVisible, request, toApiError } from "./http.ts";
 export interface Session {
   /** Absent for `sordini console`. */
   readonly nodeId?: number;
-  /** Only a password or a token opens a session. A browser sends a certificate with each request. */
+  /** Only a password or a token opens a session. A browser always sends its certificate. */
   readonly canLogOut?: boolean;
   /** Null if the user must log in first, and empty for `sordini console`. */
   readonly principal: string | null;
