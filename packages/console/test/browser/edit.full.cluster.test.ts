@@ -132,6 +132,23 @@ describeConsole("editing and producing records", { settings }, (fixture) => {
     expect(await readLast("mail")).toEqual(["k", "a\rbX", ["own", "1\r\n"]]);
   });
 
+  test.each([
+    ["edit", "Produce"],
+    ["resend", "Resend"],
+  ])("the %s dialog never copies a record of a recreated topic", async (dialog, action) => {
+    const topic = `renewed-${dialog}`;
+    await create(topic, [{ key: "k", value: "seen" }]);
+    const page = await fixture.open(`/ui/topics/${topic}?record=0-0&dialog=${dialog}`);
+    if (dialog === "edit") await append(page, "Key", "2");
+    await button(page, action).click({ trial: true });
+    await fixture.client.admin().deleteTopics([topic]);
+    await create(topic, [{ key: "other", value: "unseen" }]);
+    await button(page, action).click();
+    const outcome = page.getByText(/Stored at|deleted and created again/).first();
+    expect(await outcome.innerText()).toContain("deleted and created again");
+    expect(await readLast(topic)).toEqual(["other", "unseen"]);
+  });
+
   test("neither Enter nor Escape ends a draft, and its error stays in view", async () => {
     await create("drafts", []);
     const page = await fixture.open("/ui/topics/drafts?dialog=produce");

@@ -61,7 +61,8 @@ const start = v.variant("at", [
   v.object({ at: v.picklist(["before", "after"]), cursor }),
 ]);
 
-const address = { topic, partition: wholeNumber, offset: wholeNumber, isolation };
+const topicId = v.optional(shortText);
+const address = { topic, topicId, partition: wholeNumber, offset: wholeNumber, isolation };
 const editSource = v.object({ ...address, isDeadLetter: v.optional(v.boolean()) });
 const edit = v.object({ draft, source: v.optional(editSource) });
 const destination = { topic, partition: v.optional(wholeNumber) };
@@ -96,9 +97,10 @@ export const messagesEndpoints = {
   ),
 
   /** Returns a record's exact bytes as a line for `sordini produce`. */
-  "messages.recordLine": query(v.object(address), (input, call) =>
-    readRecord(contextOf(call), { ...input, decoders: noDecoding, rendering: "jsonl" }),
-  ),
+  "messages.recordLine": query(v.object(address), async (source, call) => {
+    const request = { ...source, decoders: noDecoding, rendering: "jsonl" } as const;
+    return (await readRecord(contextOf(call), request)).record;
+  }),
 
   /** Lists the versions of the subjects that start with the prefix, in ascending order. */
   "messages.schemas": query(v.object({ prefix: shortText }), async ({ prefix }, call) => {
@@ -146,7 +148,7 @@ export const messagesEndpoints = {
 
   /** Returns the job that a dead letter stands for, and the copy that could be sent back. */
   "messages.deadLetter": query(v.object(address), async (source, call) => {
-    const record = await readRecord(contextOf(call), { ...source, ...exactBytes });
+    const { record } = await readRecord(contextOf(call), { ...source, ...exactBytes });
     const parsed = parseDeadLetter(record, source);
     const { job, destination: origin, original } = parsed;
     const copy = origin && {
@@ -167,7 +169,7 @@ export const messagesEndpoints = {
     }),
     async ({ source, isDeadLetter, ...target }, call) => {
       const context = contextOf(call);
-      const record = await readRecord(context, { ...source, ...exactBytes });
+      const { record } = await readRecord(context, { ...source, ...exactBytes });
       const copy = isDeadLetter
         ? await copyToResend(call.admin, parseDeadLetter(record, source), target)
         : record;
@@ -200,7 +202,7 @@ export const messagesEndpoints = {
 
 /** Returns the record that an edit starts from. Of a dead letter, that is the failed record. */
 async function readOriginal(call: CallContext, source: v.InferOutput<typeof editSource>) {
-  const record = await readRecord(contextOf(call), { ...source, ...exactBytes });
+  const { record } = await readRecord(contextOf(call), { ...source, ...exactBytes });
   return source.isDeadLetter ? parseDeadLetter(record, source).original : record;
 }
 

@@ -110,17 +110,27 @@ export async function* readPage<Form extends Rendering>(
   }
 }
 
+interface RecordRequest<Form> extends Omit<Selection, "partitions">, RecordAddress {
+  /** The id from an earlier read, so that the same offset of a later topic is not taken for it. */
+  readonly topicId?: string | undefined;
+  readonly decoders: Decoders;
+  readonly rendering: Form;
+}
+
 /** Reads one record. Rejects with an explanation if there is none at that offset. */
 export async function readRecord<Form extends Rendering>(
   context: MessagesContext,
-  request: Omit<Selection, "partitions"> &
-    RecordAddress & { readonly decoders: Decoders; readonly rendering: Form },
-): Promise<Renderings[Form]> {
+  request: RecordRequest<Form>,
+): Promise<{ record: Renderings[Form]; topicId: string }> {
   const { topic, partition, offset, isolation } = request;
   const admin = context.client.admin();
   const snapshot = await takeSnapshot(admin, { topic, partitions: [partition], isolation });
   const missing = (reason: string) =>
     new EndpointError(`Cannot read offset ${offset} of ${topic}-${partition}. ${reason}`);
+  const { topicId } = snapshot;
+  if (topicId !== (request.topicId ?? topicId)) {
+    throw missing("Its topic was deleted and created again after you opened the record.");
+  }
   const [bounds] = snapshot.bounds;
   if (bounds === undefined) throw missing("The partition has no leader.");
   if (offset < bounds.start) throw missing(`The offsets below ${bounds.start} have been deleted.`);
@@ -135,8 +145,8 @@ export async function readRecord<Form extends Rendering>(
     limit: 1,
   });
   while (!scan.isDone) {
-    const [row] = await scan.step();
-    if (row !== undefined) return row;
+    const [record] = await scan.step();
+    if (record !== undefined) return { record, topicId };
   }
   throw missing(
     scan.unavailable[0]?.reason ??

@@ -1,8 +1,8 @@
 import { Download, Pencil, Send } from "lucide-preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { useAppOfTopic } from "../../client/apps.ts";
 import type { Failure, Message, RecordAddress, Row } from "../../../api/messages/model.ts";
-import { call } from "../../client/calls.ts";
+import { call, type Input } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import { toApiError } from "../../client/http.ts";
 import { Button, Dialog, Notice, Properties, QueryView, toast } from "../../components/index.ts";
@@ -26,7 +26,6 @@ interface RecordDialogProps {
 /** Shows one record, or one of the dialogs that resend it. */
 export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
   const { topic, isolation } = view;
-  const source = { topic, isolation, ...address };
   const isWritable = useAppOfTopic(topic) === null;
   const dialog = isWritable ? urlParameter("dialog") : null;
   const isEditing = dialog === "edit";
@@ -35,10 +34,15 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
   const rendering = isWhole ? "whole" : "detail";
   const query = useQuery(
     "messages.record",
-    { ...source, decoders, rendering },
+    { topic, isolation, ...address, decoders, rendering },
     { refreshMs: null },
   );
-  const message = query.data && !("problem" in query.data) ? query.data : undefined;
+  // A copy is made from the record that was shown first, even if a refresh finds another.
+  const topicId = useRef<string>(undefined);
+  topicId.current ??= query.data?.topicId;
+  const source = { topic, topicId: topicId.current, isolation, ...address };
+  const row = query.data?.record;
+  const message = row && !("problem" in row) ? row : undefined;
   const isDeadJob = message?.headers.some(({ name }) => name === "__dlq.errors.group");
   const close = () => setUrlParameters({ record: null, dialog: null });
   const onDone = () => {
@@ -58,14 +62,9 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
       );
     return <ResendDialog source={source} original={message} {...handlers} />;
   }
-  const save = () =>
-    call("messages.recordLine", source).then(
-      (line) => download(`${topic}-${address.partition}-${address.offset}.jsonl`, [line]),
-      (error: unknown) => toast(toApiError(error).message, "danger"),
-    );
   const footer = message && (
     <>
-      <Button icon={Download} onClick={() => void save()}>
+      <Button icon={Download} onClick={() => void save(source)}>
         Download
       </Button>
       {isWritable && (
@@ -88,8 +87,17 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
       onClose={close}
       wide
     >
-      <QueryView query={query}>{(row) => <Details row={row} onLoadWhole={loadWhole} />}</QueryView>
+      <QueryView query={query}>
+        {({ record }) => <Details row={record} onLoadWhole={loadWhole} />}
+      </QueryView>
     </Dialog>
+  );
+}
+
+function save(source: Input<"messages.recordLine">): Promise<void> {
+  return call("messages.recordLine", source).then(
+    (line) => download(`${source.topic}-${source.partition}-${source.offset}.jsonl`, [line]),
+    (error: unknown) => toast(toApiError(error).message, "danger"),
   );
 }
 
