@@ -59,18 +59,30 @@ export function findProblems(
   readings: readonly LagReading[] = [],
 ): GroupProblem[] {
   const isStill = hasStoodStill(readings);
-  const committedTopics = new Set(
-    partitions.filter(({ offset }) => offset !== null).map(({ topic }) => topic),
-  );
+  const neverCommitted = new Set(findNeverCommitted(partitions));
   return partitions
     .flatMap((each) => [
-      ...unfinishedIn(
-        each,
-        kindOf(each, { hasCommitInTopic: committedTopics.has(each.topic), isStill }),
-      ),
+      ...unfinishedIn(each, kindOf(each, { hasNeverCommitted: neverCommitted.has(each), isStill })),
       ...deletedIn(each),
     ])
     .sort(compareProblems);
+}
+
+/** Returns the assigned partitions of the topics in which the group has no committed offset. */
+export function findNeverCommitted<
+  Partition extends Pick<PartitionProgress, "topic" | "offset" | "isAssigned">,
+>(partitions: readonly Partition[]): Partition[] {
+  const committedTopics = new Set(
+    partitions.filter(({ offset }) => offset !== null).map(({ topic }) => topic),
+  );
+  return partitions.filter(({ topic, isAssigned }) => isAssigned && !committedTopics.has(topic));
+}
+
+/** Whether a stall cannot be ruled out, because a member has a record of an unknown age. */
+export function mayBeStalled(progress: PartitionProgress): boolean {
+  const { offset, isAssigned, lag, lagMs, commitAgeMs } = progress;
+  const isWaiting = offset !== null && isAssigned && lag !== 0;
+  return isWaiting && lagMs === null && (commitAgeMs === null || isOld(commitAgeMs));
 }
 
 /** Whether an old record waits despite recent commits, which may all repeat the same offset. */
@@ -88,12 +100,12 @@ function isOld(ageMs: number | null): boolean {
 
 function kindOf(
   progress: PartitionProgress,
-  { hasCommitInTopic, isStill }: { hasCommitInTopic: boolean; isStill: boolean },
+  { hasNeverCommitted, isStill }: { hasNeverCommitted: boolean; isStill: boolean },
 ) {
-  const { offset, lag, commitAgeMs, isAssigned, waitingKeys = 0 } = progress;
+  const { offset, lag, commitAgeMs, waitingKeys = 0 } = progress;
   if (offset === null) {
     if (lag === 0) return null;
-    return isAssigned && !hasCommitInTopic && lag !== null ? "neverCommitted" : "uncommitted";
+    return hasNeverCommitted && lag !== null ? "neverCommitted" : "uncommitted";
   }
   // While keys wait, the others make progress without changing the lag.
   const isStopped = isOld(commitAgeMs) || (isStill && waitingKeys === 0);

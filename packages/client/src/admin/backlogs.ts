@@ -9,7 +9,8 @@ import { type Bounds, clamped, findBounds } from "./group-offsets.ts";
 
 /** The offset from which a group continues in a partition. */
 export interface Position extends TopicPartition {
-  readonly offset: number;
+  /** Null measures the whole log without its age, which may need a read from an object store. */
+  readonly offset: number | null;
 }
 
 /** What is left to read after a position. See `GroupPartitionLag` and `GroupProblem`. */
@@ -54,7 +55,8 @@ function requestBacklogs(
   return callLeaders(context, positions, {
     async send(address, routed, timeoutMs) {
       const requested = routed.map(({ query: { partition, offset }, topicId, leaderEpoch }) => {
-        return { topicId, partition, leaderEpoch, offset };
+        // An offset beyond the end gets the bounds and needs no log read.
+        return { topicId, partition, leaderEpoch, offset: offset ?? Number.MAX_SAFE_INTEGER };
       });
       const backlogs = await callAt(context.brokers, address, {
         name: "describeBacklogs",
@@ -88,7 +90,7 @@ async function requestBounds(
   return positions.map((position) => {
     const bounds = boundsByName.get(partitionName(position)) as Bounds | SordiniError;
     if (bounds instanceof SordiniError) return bounds;
-    return { ...bounds, ageMs: clamped(position.offset, bounds) === bounds.end ? 0 : null };
+    return { ...bounds, ageMs: clamped(position.offset ?? 0, bounds) === bounds.end ? 0 : null };
   });
 }
 
@@ -97,13 +99,9 @@ function toBacklog({ offset }: Position, measured: Measured): Backlog {
     const next = { recordOffset: null, isBehindTransaction: false };
     return { endOffset: null, lag: null, lagMs: null, ...next, error: measured };
   }
-  const {
-    end: endOffset,
-    ageMs: lagMs,
-    recordOffset = null,
-    isBehindTransaction = false,
-  } = measured;
-  const lag = endOffset - clamped(offset, measured);
+  const { end: endOffset, ageMs, recordOffset = null, isBehindTransaction = false } = measured;
+  const lag = endOffset - clamped(offset ?? 0, measured);
+  const lagMs = offset === null && lag > 0 ? null : ageMs;
   return { endOffset, lag, lagMs, recordOffset, isBehindTransaction, error: null };
 }
 

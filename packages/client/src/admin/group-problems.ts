@@ -1,7 +1,9 @@
 import {
+  findNeverCommitted,
   findProblems,
   type GroupProblem,
   type LagReading,
+  mayBeStalled,
   needsReadings,
 } from "@sordini/model/group-progress";
 import { historyAgesMs, mergeHistory } from "@sordini/model/history";
@@ -53,6 +55,8 @@ export interface Examination {
   readonly problems: readonly GroupProblem[];
   /** Why the backlogs of some partitions are unknown. */
   readonly errors: readonly SordiniError[];
+  /** False if an unknown backlog or age may hide a problem. */
+  readonly isChecked: boolean;
   /** Without a committed offset, a backlog is the whole log. */
   backlogOf(position: GroupPosition): Backlog;
 }
@@ -70,8 +74,11 @@ export async function examineGroups(
   if (metadata.isOld) await metadata.tryRefresh();
   await metadata.include(groups.flatMap(({ positions }) => positions));
   const completed = groups.map(({ positions }) => withOtherPartitions(context, positions));
-  const toQuery = ({ topic, partition, offset }: GroupPosition) => {
-    return { topic, partition, offset: offset ?? 0 };
+  // Of the partitions without a commit, only these may have a first record that blocks the group.
+  const neverCommitted = new Set(completed.flatMap(findNeverCommitted));
+  const toQuery = (position: GroupPosition) => {
+    const { topic, partition, offset } = position;
+    return { topic, partition, offset: neverCommitted.has(position) ? 0 : offset };
   };
   const measured = await measureBacklogs(context, completed.flat().map(toQuery));
   const backlogOf = (position: GroupPosition) => measured(toQuery(position));
@@ -82,15 +89,17 @@ export async function examineGroups(
   const found = groups.map(({ group }, index) => {
     const partitions = progress[index] as (GroupPosition & Backlog)[];
     const errors = partitions.flatMap(({ error }) => error ?? []);
-    return { problems: findProblems(partitions, readings?.get(group)), errors };
+    const isChecked = errors.length === 0 && !partitions.some(mayBeStalled);
+    return { problems: findProblems(partitions, readings?.get(group)), errors, isChecked };
   });
   const isBlocked = found.some(({ problems }) => problems.some((each) => each.transaction));
   const idsIn = isBlocked ? await findOpenTransactions(context) : null;
-  return found.map(({ problems, errors }) => ({
+  return found.map(({ problems, errors, isChecked }) => ({
     problems: problems.map((each) =>
       each.transaction ? { ...each, transaction: { ids: idsIn?.(each) ?? null } } : each,
     ),
     errors,
+    isChecked,
     backlogOf,
   }));
 }

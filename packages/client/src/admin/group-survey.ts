@@ -69,7 +69,7 @@ export async function summarizeGroups(
       ...totalLag(committed.map((each) => examination.backlogOf(each))),
       commitAgeMs: commitAgeMs === Infinity ? null : commitAgeMs,
       problems: problems.filter(({ kind }, at) => kind !== problems[at - 1]?.kind),
-      isChecked: isRead && errors.length === 0 && !(members instanceof SordiniError),
+      isChecked: isRead && examination.isChecked && !(members instanceof SordiniError),
     };
   });
   return { groups: summaries, complete: listError === null, warnings: warnings.sentences };

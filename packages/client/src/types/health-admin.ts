@@ -112,7 +112,7 @@ export interface GroupSummary extends GroupListing, LagSummary {
   readonly commitAgeMs: number | null;
   /** The most urgent problem of each kind, in the order of their urgency. */
   readonly problems: readonly GroupProblem[];
-  /** False if something could not be read, so that the group may have other problems. */
+  /** False if the group may have other problems, because an offset or an age is unknown. */
   readonly isChecked: boolean;
 }
 
