@@ -7,7 +7,14 @@ import { counted } from "@sordini/base/counted";
 export const stalledFromMs = 60_000;
 
 /** The most urgent kind comes first. */
-const kinds = ["stalled", "neverCommitted", "waitingKeys", "deleted", "uncommitted"] as const;
+const kinds = [
+  "stalled",
+  "neverCommitted",
+  "waitingKeys",
+  "beyondEnd",
+  "deleted",
+  "uncommitted",
+] as const;
 
 /** What keeps a group from finishing the records of one partition. */
 export interface GroupProblem {
@@ -17,6 +24,7 @@ export interface GroupProblem {
    * - "stalled": a member has had a record to handle for a minute, and has made no progress.
    * - "neverCommitted": a member reads the topic, in which the group has no committed offset.
    * - "waitingKeys": with `orderBy: "key"`, some keys wait while the others continue.
+   * - "beyondEnd": the committed offset is beyond the end, for example after a restore.
    * - "deleted": records were deleted before the group had committed them.
    * - "uncommitted": any other partition of the group's topics with records but no commit.
    */
@@ -64,6 +72,7 @@ export function findProblems(
     .flatMap((each) => [
       ...unfinishedIn(each, kindOf(each, { hasNeverCommitted: neverCommitted.has(each), isStill })),
       ...deletedIn(each),
+      ...beyondEndIn(each),
     ])
     .sort(compareProblems);
 }
@@ -138,6 +147,13 @@ function deletedIn(progress: PartitionProgress): GroupProblem[] {
   return [{ topic, partition, kind: "deleted", offset, count, ageMs: null, recordOffset: null }];
 }
 
+/** The end must have been read after the commit, because the log may have grown in between. */
+function beyondEndIn({ topic, partition, offset, endOffset }: PartitionProgress): GroupProblem[] {
+  if (offset === null || endOffset === null || offset <= endOffset) return [];
+  const missing = { offset: endOffset, count: offset - endOffset, ageMs: null, recordOffset: null };
+  return [{ topic, partition, kind: "beyondEnd", ...missing }];
+}
+
 /** Returns the first offset that is left to read. The lag excludes deleted records. */
 export function firstRemaining(progress: Pick<PartitionProgress, "offset" | "endOffset" | "lag">) {
   const { offset, endOffset, lag } = progress;
@@ -161,6 +177,7 @@ const labels: Readonly<Record<GroupProblem["kind"], string>> = {
   stalled: "Stalled",
   neverCommitted: "No commit",
   waitingKeys: "Keys waiting",
+  beyondEnd: "Beyond end",
   deleted: "Records lost",
   uncommitted: "No commit",
 };
@@ -185,6 +202,12 @@ export function explainProblem(problem: GroupProblem): string {
       ? `${name}: offset ${offset}, perhaps only a transaction marker, was ${cause} it.`
       : `${name}: the records from offset ${offset} to ${offset + count - 1} are gone. ` +
           `They were ${cause} them.`;
+  }
+  if (kind === "beyondEnd" && count !== null) {
+    return (
+      `${name} ends at offset ${offset}, but the group has committed offset ${offset + count}. ` +
+      "It may skip or repeat records, unless you reset its offset."
+    );
   }
   const records = count === null ? "an unknown number of records" : upTo(count);
   const sentences = [

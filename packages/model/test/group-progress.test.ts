@@ -41,6 +41,9 @@ test.each<[Partial<PartitionProgress>, string[]]>([
   [{ lag: null, endOffset: null, lagMs: null }, []],
   [{ ...old, offset: 2 }, ["stalled!", "deleted!"]],
   [{ offset: 6 }, ["deleted"]],
+  [{ offset: 10, lag: 0, lagMs: 0 }, []],
+  [{ offset: 500, lag: 0, lagMs: 0 }, ["beyondEnd!"]],
+  [{ offset: 500, lag: null, endOffset: null, lagMs: null }, []],
 ])("a partition with %j has the problems %j", (fields, expected) => {
   const problems = findProblems([{ ...healthy, ...fields }]);
   expect(problems.map((each) => each.kind + (needsAttention(each) ? "!" : ""))).toEqual(expected);

@@ -93,7 +93,7 @@ function explain(problem: GroupProblem): string {
     const names = ids.map((id) => quoted(id)).join(" or ");
     return `${text} Its id is ${names}. To see it:\n  sordini txn list --state ongoing\n`;
   }
-  if (kind === "deleted" || kind === "uncommitted") return `${text}\n`;
+  if (kind === "deleted" || kind === "beyondEnd" || kind === "uncommitted") return `${text}\n`;
   return (
     `${text} To see its oldest unfinished record:\n` +
     `  sordini consume ${topic} -p ${partition} --from ${recordOffset ?? offset} -n 1 -o jsonl\n`

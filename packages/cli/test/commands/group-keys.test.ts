@@ -57,6 +57,13 @@ test.each([
   expect(stdout.includes("--from 7")).toBe(isStalled);
 });
 
+test("describe does not count a commit beyond the end as caught up", async () => {
+  const { stdout } = await run("group describe g", { offset: 1_500, lag: 0, lagMs: 0 });
+  expect(stdout).toContain("lag 0, Beyond end");
+  expect(stdout).toContain("hooks-2 ends at offset 1000, but the group has committed offset 1500.");
+  expect(stdout).not.toContain("sordini consume");
+});
+
 test("describe explains only the partitions with the oldest records", async () => {
   const { stdout } = await run("group describe g", { commitAgeMs: 90_000 }, 100);
   expect(stdout.match(/hooks-\d+ is stalled/g)).toEqual(
