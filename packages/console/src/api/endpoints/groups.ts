@@ -1,7 +1,8 @@
 import type { GroupLag, GroupReset } from "@sordini/client";
 import * as v from "valibot";
 import { change, query } from "../endpoint.ts";
-import { position, selection, toSources, wholeNumber } from "../inputs.ts";
+import { position, selection, toSources } from "../inputs.ts";
+import { fromPlan, offsetPlan, toPlan } from "../offset-plans.ts";
 
 const ofGroup = v.object({ group: v.string() });
 
@@ -14,18 +15,7 @@ const reset = v.object({
   topics: v.nullable(selections),
 });
 
-/** The rows of a preview. Its target is not resolved again, because records may have arrived. */
-const confirmedReset = v.object({
-  group: v.string(),
-  offsets: v.array(
-    v.object({
-      topic: v.string(),
-      partition: wholeNumber,
-      offset: wholeNumber,
-      expectedOffset: v.nullable(wholeNumber),
-    }),
-  ),
-});
+const confirmedReset = v.object({ group: v.string(), offsets: offsetPlan });
 
 const rebalanceEventsMax = 20;
 
@@ -51,12 +41,15 @@ export const groupEndpoints = {
     };
   }),
 
-  "groups.previewReset": query(reset, (input, { admin }) =>
-    admin.resetGroupOffsets(input.group, toReset(input), { validateOnly: true }),
+  "groups.previewReset": query(reset, async (input, { admin }) =>
+    toPlan(
+      admin,
+      await admin.resetGroupOffsets(input.group, toReset(input), { validateOnly: true }),
+    ),
   ),
 
-  "groups.reset": change(confirmedReset, ({ group, offsets }, { admin }) =>
-    admin.resetGroupOffsets(group, { offsets }),
+  "groups.reset": change(confirmedReset, async ({ group, offsets }, { admin }) =>
+    admin.resetGroupOffsets(group, { offsets: await fromPlan(admin, offsets) }),
   ),
 
   "groups.deleteOffsets": change(

@@ -54,7 +54,9 @@ export const topicEndpoints = {
   /** Only an active controller notices a failed broker, and updates the leaders and replicas. */
   "topics.areStatesCurrent": query(
     v.object({}),
-    async (_, { admin }) => (await admin.describeCluster()).controllerId !== null,
+    // Apache Kafka does not tell which controller is active, or whether one is.
+    async (_, { admin }) =>
+      !(await admin.isSordini()) || (await admin.describeCluster()).controllerId !== null,
   ),
 
   "topics.offsets": query(ofTopic, ({ topic }, { admin }) => readOffsets(admin, topic)),

@@ -1,7 +1,7 @@
 import type { ResetOffset } from "@sordini/client";
 import { effectOf, explainReset } from "@sordini/model/group-progress";
 import { useState } from "preact/hooks";
-import type { Input } from "../../client/calls.ts";
+import type { Input, Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
   Card,
@@ -138,8 +138,9 @@ function targetFlags(to: Target | null): CliFlags {
   return { to: positionArgument(to) };
 }
 
-function toConfirmed({ topic, partition, offset, previousOffset }: ResetOffset) {
-  return { topic, partition, offset, expectedOffset: previousOffset };
+function toConfirmed(row: Output<"groups.previewReset">[number]) {
+  const { topic, topicId, partition, offset, previousOffset } = row;
+  return { topic, topicId, partition, offset, previousOffset };
 }
 
 function effectCell(row: ResetOffset): string {

@@ -1,0 +1,73 @@
+// A preview may stay open for a long time before it is confirmed.
+
+import { Client } from "@sordini/client";
+import { type Cluster, startCluster } from "@sordini/testing";
+import { afterAll, beforeAll, expect, test } from "vitest";
+
+let cluster: Cluster;
+let client: Client;
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1, http: true });
+  client = new Client(cluster.clientOptions);
+});
+afterAll(async () => {
+  await client?.close();
+  await cluster?.close();
+});
+
+test("a reset is refused after its topic has been created again", async () => {
+  await create("orders", 5);
+  const topics = [{ topic: "orders", partitions: [] }];
+  const offsets = await call("groups.previewReset", { group: "billing", to: "latest", topics });
+  await client.admin().deleteTopics(["orders"]);
+  await create("orders", 9);
+  await expect(call("groups.reset", { group: "billing", offsets })).rejects.toThrow(
+    "created again",
+  );
+  expect(await client.admin().listGroupOffsets("billing")).toEqual([]);
+});
+
+test("a purge does not bring back the jobs that were finished after its preview", async () => {
+  const plan = await previewPurge("mails");
+  await fill("mails", 4);
+  await client.admin().resetQueue("mails", { to: "latest", topics: ["mails"] });
+  await expect(call("queues.purge", plan)).rejects.toThrow("has changed from 0 to 9");
+  expect(await client.admin().describeQueue("mails")).toMatchObject({ unfinished: 0 });
+});
+
+test("a purge is refused after its topic has been created again", async () => {
+  const plan = await previewPurge("hooks");
+  await client.admin().deleteTopics(["hooks"]);
+  await create("hooks", 9);
+  await client.admin().resetQueue("hooks", { to: "earliest", topics: ["hooks"] });
+  await expect(call("queues.purge", plan)).rejects.toThrow("created again");
+  expect(await client.admin().describeQueue("hooks")).toMatchObject({ unfinished: 9 });
+});
+
+async function previewPurge(topic: string): Promise<object> {
+  await create(topic, 5);
+  await client.admin().resetQueue(topic, { to: "earliest", topics: [topic] });
+  const scope = { group: topic, topics: [topic] };
+  return { ...scope, ...(await call("queues.previewPurge", scope)) };
+}
+
+async function create(topic: string, count: number): Promise<void> {
+  await client.admin().createTopics([{ name: topic, partitions: 1 }]);
+  await fill(topic, count);
+}
+
+async function fill(topic: string, length: number): Promise<void> {
+  await using producer = client.producer();
+  const records = Array.from({ length }, () => ({ value: "job" }));
+  await producer.sendMany(topic, records);
+}
+
+async function call(name: string, input: object): Promise<object> {
+  const response = await fetch(`${cluster.node(1).httpUrl}/ui/api/${name}`, {
+    method: "POST",
+    headers: { "X-Sordini-Console": "1" },
+    body: JSON.stringify(input),
+  });
+  if (!response.ok) throw new Error(await response.text());
+  return (await response.json()) as object;
+}
