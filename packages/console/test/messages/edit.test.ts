@@ -10,11 +10,12 @@ import { editOf, type Form, formOf } from "../../src/ui/pages/messages/edit.ts";
 import { applyShownEdit, withLineFeeds } from "../../src/ui/text/line-breaks.ts";
 import { rowsOf } from "./logs.ts";
 
-const protobuf = `syntax = "proto3"; package shop;
+const protobuf = `syntax = "proto3"; package shop; import "google/protobuf/struct.proto";
   message Created { string id = 1; }
   message Refunded {
     string id = 1; Item item = 2; repeated Item items = 3; map<int32, Item> by_id = 4;
     oneof reason { string a = 5; string b = 6; }
+    repeated double ratios = 7; google.protobuf.Value any = 8;
   }
   message Item { string name = 1; }`;
 const fields = { note: "string", amount: ["int", "long"], ratio: "double", blob: "bytes" };
@@ -151,9 +152,39 @@ describe("an edited Protobuf value", () => {
       "0202 2206 0809 1202 7801 2207 1205 0a0161 7802",
       "0202 2206 0809 1202 7801 2207 1205 0a0162 7802",
     ],
+    [
+      "those of items that look alike",
+      "0202 1a05 0a0161 7801 1a05 0a0161 7802",
+      "0202 1a05 0a0162 7801 1a05 0a0161 7802",
+    ],
+    [
+      "those of items that come to look alike",
+      "0202 1a05 0a0161 7801 1a05 0a0162 7802",
+      "0202 1a05 0a0162 7801 1a05 0a0162 7802",
+    ],
+    [
+      "a large number in a Value",
+      "0202 0a0161 4209 11000000000000b043 7801",
+      "0202 0a0162 4209 11000000000000b043 7801",
+    ],
   ])("keeps %s", (_, before, after) => {
     expect(replaceInValue(writeFrame(1, hex(before)), ['"a"', '"b"'])).toMatchObject({
       value: writeFrame(1, hex(after)),
+      losses: [],
+    });
+  });
+
+  test("keeps the unknown fields of items that move, or that precede a new one", () => {
+    const [a, b] = ["1a05 0a0161 7801", "1a05 0a0162 7802"];
+    const edit = (before: string, change: [string, string]) =>
+      replaceInValue(writeFrame(1, hex(`0202 ${before}`)), change);
+    expect(edit(a + b, ['"a"},{"name":"b"', '"b"},{"name":"a"'])).toMatchObject({
+      value: writeFrame(1, hex(`0202 ${b} ${a}`)),
+      losses: [],
+    });
+    const twins = `${a} 1a05 0a0161 7802`;
+    expect(edit(twins, ['"a"}]', '"a"},{}]'])).toMatchObject({
+      value: writeFrame(1, hex(`0202 ${twins} 1a00`)),
       losses: [],
     });
   });
@@ -186,6 +217,18 @@ describe("an edited Protobuf value", () => {
 
   test.each([
     ["an item cannot be told from a new one", "0202 1a05 0a0161 7801", ['"a"}', '"b"},{}']],
+    [
+      "one item is removed and another added",
+      "0202 1a05 0a0161 7801 1a05 0a0162 7802",
+      ['"a"},{"name":"b"', '"b"},{"name":"c"'],
+    ],
+    [
+      "one of two items that look alike is removed",
+      "0202 1a05 0a0161 7801 1a05 0a0161 7802",
+      ['{"name":"a"},', ""],
+    ],
+    ["the key of a map's entry changes", "0202 2206 0809 1202 7801", ['"9"', '"8"']],
+    ["a list has a negative zero", "0202 3a10 000000000000f03f 0000000000000080", ["[1,", "[2,"]],
     ["an overridden field would come back", "0202 2a0178 320179", ['"b":"y"', '"item":{}']],
   ] as const)("warns if %s", (_, before, change) => {
     const { losses } = replaceInValue(writeFrame(1, hex(before)), change);

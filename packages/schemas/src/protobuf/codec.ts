@@ -4,7 +4,6 @@ import {
   type DescFile,
   type DescMessage,
   fromBinary,
-  type JsonValue,
   toBinary,
 } from "@bufbuild/protobuf";
 import { nestedTypes } from "@bufbuild/protobuf/reflect";
@@ -32,7 +31,7 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
     );
   const parse = (message: DescMessage, text: string) =>
     explainFailure(`The JSON is not a valid ${message.typeName}`, () =>
-      toBinary(message, parseMessage(message, parseExactJson(text), registry)),
+      toBinary(message, parseMessage(message, text, registry)),
     );
   const throughJson = (message: DescMessage, body: Uint8Array) => {
     try {
@@ -105,12 +104,4 @@ export function selectMessage(file: DescFile, name?: string): DescMessage {
 
 function messagesOf(file: DescFile): DescMessage[] {
   return Array.from(nestedTypes(file)).filter((type) => type.kind === "message");
-}
-
-/** Turns integers that a double cannot hold into strings, which the JSON mapping also accepts. */
-function parseExactJson(text: string): JsonValue {
-  return JSON.parse(text, (_key, value: unknown, context?: { source?: string }) => {
-    const source = context?.source ?? "";
-    return /^-?\d+$/.test(source) && !Number.isSafeInteger(value) ? source : value;
-  }) as JsonValue;
 }

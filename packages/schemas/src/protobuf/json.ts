@@ -50,14 +50,25 @@ export function printMessage(type: DescMessage, message: Message, registry: Regi
 }
 
 /** Builds a message from JSON in the form that `printMessage` returns. Throws if it is invalid. */
-export function parseMessage(type: DescMessage, json: JsonValue, registry: Registry): Message {
+export function parseMessage(type: DescMessage, text: string, registry: Registry): Message {
+  if (!/\d{16}/.test(text)) return buildMessage(type, JSON.parse(text) as JsonValue, registry);
+  // An integer that a double may not hold is a bigint, until the type of its field is known.
+  const json = JSON.parse(text, (_key, value: unknown, context?: { source?: string }) => {
+    const source = context?.source ?? "";
+    return /^-?\d+$/.test(source) && !Number.isSafeInteger(value) ? BigInt(source) : value;
+  }) as JsonValue;
+  return buildMessage(type, json, registry);
+}
+
+function buildMessage(type: DescMessage, json: JsonValue, registry: Registry): Message {
   const repairs: (() => void)[] = [];
   // The mapping gets an empty value in place of one that is given as its fields. Afterwards,
   // `locate` finds that value in the parsed message, where it is filled in.
   const prepare = (own: DescMessage, given: JsonValue, locate: () => unknown): JsonValue => {
     if (dynamicTypes.test(own.typeName)) {
-      const isStruct = own.name === "Struct" && isObject(given);
-      return isStruct ? mapItems(given, unwrapNonFinite) : unwrapNonFinite(given);
+      const value = toDoubles(given);
+      const isStruct = own.name === "Struct" && isObject(value);
+      return isStruct ? mapItems(value, unwrapNonFinite) : unwrapNonFinite(value);
     }
     if (!isObject(given)) return given;
     if (isWellKnown(own)) {
@@ -66,7 +77,7 @@ export function parseMessage(type: DescMessage, json: JsonValue, registry: Regis
       const fields =
         "@type" in given
           ? parseAny(own, given, registry)
-          : { ...fromJson(asOrdinary(own), given), $typeName: own.typeName };
+          : { ...fromJson(asOrdinary(own), quoteBigints(given)), $typeName: own.typeName };
       repairs.push(() => Object.assign(locate() as Message, fields));
       return empty;
     }
@@ -86,7 +97,7 @@ export function parseMessage(type: DescMessage, json: JsonValue, registry: Regis
     });
   };
   const prepared = prepare(type, json, () => message);
-  const message: Message = fromJson(type, prepared, { registry });
+  const message: Message = fromJson(type, quoteBigints(prepared), { registry });
   for (const repair of repairs) repair();
   return message;
 }
@@ -98,10 +109,30 @@ function parseAny(any: DescMessage, json: JsonObject, registry: Registry): Prope
   const type = any.name === "Any" ? registry.getMessage(name) : undefined;
   const holdsAny = name === any.typeName;
   if (type === undefined || (isWellKnown(type) && !holdsAny)) {
-    return { ...fromJson(any, json, { registry }), typeUrl };
+    const given = dynamicTypes.test(name) ? toDoubles(json) : json;
+    return { ...fromJson(any, quoteBigints(given), { registry }), typeUrl };
   }
   const content = holdsAny ? (fields["value"] ?? null) : fields;
-  return { typeUrl, value: toBinary(type, parseMessage(type, content, registry)) };
+  return { typeUrl, value: toBinary(type, buildMessage(type, content, registry)) };
+}
+
+/** The mapping accepts a string for every kind of number. */
+function quoteBigints(json: JsonValue): JsonValue {
+  return mapBigints(json, String);
+}
+
+/** A Value has only doubles. An integer that would lose digits there becomes a string. */
+function toDoubles(json: JsonValue): JsonValue {
+  return mapBigints(json, (integer) => {
+    const digits = String(integer);
+    return String(Number(digits)) === digits ? Number(digits) : digits;
+  });
+}
+
+function mapBigints(json: JsonValue | bigint, convert: (integer: bigint) => JsonValue): JsonValue {
+  if (typeof json === "bigint") return convert(json);
+  if (typeof json !== "object" || json === null) return json;
+  return mapItems(json, (item) => mapBigints(item, convert));
 }
 
 /** A parsed map stores the keys "01" and "1e0" as "1". */

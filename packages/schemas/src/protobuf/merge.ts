@@ -31,7 +31,7 @@ interface Occurrence {
 /** What the merge needs to know about a message or a map entry. */
 interface Layout {
   readonly isMap: (number: number) => boolean;
-  /** Returns null unless the field holds messages. */
+  /** Returns null if the field holds a single scalar. */
   readonly child: (number: number) => Layout | null;
 }
 
@@ -52,6 +52,7 @@ function mergeMessage(layout: Layout, versions: Versions<Uint8Array>): Merged<Ui
     replacements.set(id, merged.result);
     isExact &&= merged.isExact;
   }
+  if (mayRenameEntry(layout, byId)) isExact = false;
   const inPlace = all.original.flatMap(({ id, bytes }) => {
     const replacement = replacements.get(id);
     if (replacement === undefined) return [bytes];
@@ -61,7 +62,19 @@ function mergeMessage(layout: Layout, versions: Versions<Uint8Array>): Merged<Ui
   return { result: Buffer.concat([...inPlace, ...[...replacements.values()].flat()]), isExact };
 }
 
-/** Items that are unchanged keep their bytes. The others are paired in their order. */
+/** An entry of a map with a new key cannot be told from a new entry, so it has only its JSON. */
+function mayRenameEntry(layout: Layout, byId: Versions<Map<string, Occurrence[]>>): boolean {
+  const { original, baseline, edited } = byId;
+  const added = Array.from(edited, ([id, [first]]) => (baseline.has(id) ? null : first?.number));
+  const grown = new Set(added);
+  return baseline.entries().some(([id, entry]) => {
+    const { number } = entry[0] as Occurrence;
+    if (edited.has(id) || !grown.has(number) || !layout.isMap(number)) return false;
+    return textOf(entry) !== textOf(original.get(id) ?? []);
+  });
+}
+
+/** An item that is unchanged keeps its bytes. One that changes in its place is merged. */
 function mergeField(layout: Layout | null, field: Versions<Occurrence[]>): Merged<Uint8Array[]> {
   const { original, baseline, edited } = field;
   if (layout === null || original.length !== baseline.length) {
@@ -71,24 +84,41 @@ function mergeField(layout: Layout | null, field: Versions<Occurrence[]>): Merge
   const olds = baseline.map((each, index) => ({
     baseline: each,
     original: original[index] as Occurrence,
+    text: textOf([each]),
   }));
-  const byText = Map.groupBy(olds.toReversed(), (old) => textOf([old.baseline]));
-  const unchanged = edited.map((each) => byText.get(textOf([each]))?.pop());
-  const kept = new Set(unchanged);
-  const changed = olds.filter((old) => !kept.has(old)).reverse();
-  const newCount = unchanged.filter((old) => old === undefined).length;
-  const isPaired = changed.length === newCount;
+  const texts = edited.map((each) => textOf([each]));
+  const places = olds.length === edited.length ? olds : [];
+  // Items that look alike may differ in their unknown fields, so their places come first.
+  const stays = (index: number) => places[index]?.text === texts[index];
+  const byText = Map.groupBy(
+    olds.filter((_, index) => !places[index] || !stays(index)).reverse(),
+    ({ text }) => text,
+  );
+  const unchanged = texts.map((text, index) =>
+    stays(index) ? places[index] : byText.get(text)?.pop(),
+  );
+  const used = new Set(unchanged);
   const isPlain = (old: (typeof olds)[number]) => old.original.bytes.equals(old.baseline.bytes);
-  let isExact = isPaired || newCount === 0 || changed.every(isPlain);
+  let [isExact, hasNew] = [true, false];
   const result = edited.map((each, index) => {
     const same = unchanged[index];
     if (same !== undefined) return same.original.bytes;
-    const old = isPaired ? changed.pop() : undefined;
-    if (old === undefined || isPlain(old)) return each.bytes;
+    const old = places[index];
+    if (old === undefined || used.has(old)) {
+      hasNew = true;
+      return each.bytes;
+    }
+    used.add(old);
+    if (isPlain(old)) return each.bytes;
     const merged = mergeItem(layout, { ...old, edited: each });
     isExact &&= merged.isExact;
     return merged.result;
   });
+  // An item that seems removed may be a new one after its edit, or the one that looks like it.
+  const removed = olds.filter((old) => !used.has(old));
+  const unsure = new Set(removed.map(({ text }) => text)).intersection(new Set(texts));
+  if (hasNew && !removed.every(isPlain)) isExact = false;
+  if (olds.some((old) => unsure.has(old.text) && !isPlain(old))) isExact = false;
   return { result, isExact };
 }
 
@@ -125,7 +155,7 @@ function keyOf(entry: Uint8Array): string {
   return value?.some((byte) => byte !== 0) ? value.toString("latin1") : "";
 }
 
-/** A message whose type is not known here. */
+/** What cannot be merged: a message whose type is not known here, or the scalars of a list. */
 const opaque: Layout = { isMap: () => false, child: () => null };
 
 function layoutOf(type: DescMessage): Layout {
@@ -138,6 +168,7 @@ function layoutOf(type: DescMessage): Layout {
       const isAnyContent = type.typeName === "google.protobuf.Any" && number === 2;
       if (field === undefined || isAnyContent) return opaque;
       const message = field.message === undefined ? null : layoutOf(field.message);
+      if (field.fieldKind === "list") return message ?? opaque;
       if (field.fieldKind !== "map") return message;
       return { isMap: () => false, child: (inEntry) => (inEntry === 2 ? message : null) };
     },
