@@ -118,6 +118,29 @@ test("a cursor survives deleted records, but not a recreated topic", async () =>
   await expect(page(view, { at: "after", cursor })).rejects.toThrow("a deleted topic");
 });
 
+test("an export fails if its topic is recreated while it runs", async () => {
+  // The records do not fit one read.
+  const values = Array.from({ length: 8 }, () => ({ value: "x".repeat(200_000) }));
+  const create = async () => {
+    await client.admin().createTopics([{ name: "renewed", partitions: 1 }]);
+    await using producer = client.producer({ compression: "none" });
+    await producer.sendMany("renewed", values);
+  };
+  await create();
+  const updates = readPage(context(), {
+    view: viewOf("renewed"),
+    start: { at: "oldest" },
+    limit: 100,
+    rendering: "jsonl",
+    timeLimitMs: Infinity,
+  });
+  expect((await updates.next()).value).toMatchObject({ status: "scanning" });
+  await client.admin().deleteTopics(["renewed"]);
+  await create();
+  const statuses = Array.fromAsync(updates, ({ status, unavailable }) => [status, ...unavailable]);
+  await expect(statuses).rejects.toThrow("deleted and created again");
+});
+
 test("a tail shows all of a slow topic, and counts what it skips of a fast one", async () => {
   await fill("live", { partitions: 2, count: 3 });
   const updates = tail(context(), { view: viewOf("live") });

@@ -91,6 +91,8 @@ export async function* readPage<Form extends Rendering>(
     status = statusOf(scan, { isLate: performance.now() >= endsAtMs });
     const isOnlyProgress = rows.length === 0 && status === "scanning";
     if (isOnlyProgress && performance.now() < reportedAtMs + progressIntervalMs) continue;
+    const isLastOfSeveral = status !== "scanning" && reportedAtMs > -Infinity;
+    if (isLastOfSeveral) await checkSameTopic(admin, view.topic, snapshot);
     reportedAtMs = performance.now();
     const last = new Map([...origin, ...scan.positions]);
     const [low, high] = direction === "forward" ? [first, last] : [last, first];
@@ -108,6 +110,15 @@ export async function* readPage<Form extends Rendering>(
       schemaProblem: inspection.schemaProblem,
     };
   }
+}
+
+/** Batches are read by the topic's name, so a long scan could continue in a later topic. */
+async function checkSameTopic(admin: Admin, topic: string, { topicId }: Snapshot): Promise<void> {
+  const [described] = await admin.describeTopics([topic]);
+  if (described?.topicId === topicId) return;
+  throw new EndpointError(
+    `Topic "${topic}" was deleted and created again while it was being read. Start again.`,
+  );
 }
 
 interface RecordRequest<Form> extends Omit<Selection, "partitions">, RecordAddress {
