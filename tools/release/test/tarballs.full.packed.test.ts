@@ -141,7 +141,7 @@ test.each(nestVersions)("NestJS %i and OpenTelemetry work in both module systems
 });
 
 test("the SDK can be installed alone, and its stack traces point to its sources", () => {
-  const shell = newProject("sdk-alone", { version: "24" });
+  const shell = newProject("sdk-alone", { version: "26" });
   shell.runCleanly("npm", "install", ...pathsOf(client));
   shell.write("wrong.cjs", 'new (require("@sordini/client").Client)({ bootstrap: "" });');
   const { stderr } = shell.run("node", "--enable-source-maps", "wrong.cjs");
@@ -152,7 +152,7 @@ test("the SDK can be installed alone, and its stack traces point to its sources"
 });
 
 test("Streams needs only the SDK, checks sinks, and its test driver works without LevelDB", () => {
-  const shell = newProject("streams-alone", { version: "24" });
+  const shell = newProject("streams-alone", { version: "26" });
   shell.runCleanly("npm", "install", ...pathsOf(client, streams), "@types/node@26", "zod");
   shell.write("tsconfig.json", { ...programs.strictProject, files: ["driver.mts"] });
   shell.write("driver.mts", shop.driver);
