@@ -132,6 +132,19 @@ describe("a query or a change", () => {
     expect((await late).status).toBe(504);
   });
 
+  test("a change that outlasts its deadline is not reported as over", async () => {
+    useFakeTimers();
+    const started = Promise.withResolvers<void>();
+    const handle = () => {
+      started.resolve();
+      return new Promise<void>(() => {});
+    };
+    const late = serve(change(noInput, handle)).post();
+    await started.promise;
+    await vi.advanceTimersByTimeAsync(callDeadlineMs);
+    expect(await (await late).text()).toContain("may still be running on the node");
+  });
+
   test("a handler that ignores its abort still counts against its user's limit", async () => {
     const { promise, resolve } = Promise.withResolvers<void>();
     const handle = vi.fn(() => promise);

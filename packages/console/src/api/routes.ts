@@ -50,7 +50,8 @@ export function createApi(
     const call = calls.start(user, endpoint.kind === "stream" ? "streams" : "requests");
     abortWhenBrowserLeaves(call, http.req.raw.signal);
     if (endpoint.kind !== "stream") {
-      return respond(http, await runCall(call, () => endpoint.handle(input, call.context)));
+      const handle = () => endpoint.handle(input, call.context);
+      return respond(http, await runCall(call, endpoint.kind, handle));
     }
     const body = streamBody({
       call,
@@ -114,10 +115,14 @@ function abortWhenBrowserLeaves(call: Call, request: AbortSignal): void {
 }
 
 /** Rejects as soon as the call is aborted, but keeps its slot until the handler has stopped. */
-function runCall(call: Call, handle: () => unknown): Promise<unknown> {
+function runCall(call: Call, kind: "query" | "change", handle: () => unknown): Promise<unknown> {
   const { signal } = call.context;
   const deadline = setTimeout(() => {
-    const message = `The cluster did not respond within ${callDeadlineMs / 1000} seconds.`;
+    const limit = `${callDeadlineMs / 1000} seconds`;
+    const message =
+      kind === "query"
+        ? `The cluster did not respond within ${limit}.`
+        : `The change has not finished within ${limit}, and may still be running on the node.`;
     call.abort(new EndpointError(message, { status: 504, code: "REQUEST_TIMED_OUT" }));
   }, callDeadlineMs).unref();
   return new Promise((resolve, reject) => {
