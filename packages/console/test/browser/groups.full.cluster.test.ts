@@ -54,6 +54,21 @@ describeConsole("the reset of a group", {}, (fixture) => {
     const dialog = await previewReset(page, "Earliest");
     await dialog.getByText("skip and repeat no records. It has already lost up to 50").waitFor();
   });
+
+  test("a page and a preview that get no response say what they are waiting for", async () => {
+    await createTopic(fixture, "alerts", [1]);
+    await commit(fixture, "pager", { topic: "alerts", offset: 0 });
+    const page = await fixture.open("/ui/groups");
+    const waiting = "The cluster has not responded yet. A broker may be slow or down.";
+    const { promise: responds, resolve: respond } = Promise.withResolvers<void>();
+    await page.route("**/groups.describe", (route) => responds.then(() => route.continue()));
+    await page.route("**/groups.previewReset", () => {});
+    await page.getByRole("link", { name: "pager" }).click();
+    await page.getByText(waiting).waitFor();
+    respond();
+    await (await previewReset(page, "Latest")).getByText(waiting).waitFor();
+    await screenshot(page, "group-reset-waiting");
+  });
 });
 
 describeConsole("groups that are stuck", {}, (fixture) => {

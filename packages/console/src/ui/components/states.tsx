@@ -1,10 +1,13 @@
 import { CircleAlert, Inbox, Lock, type LucideIcon, SearchX, WifiOff } from "lucide-preact";
 import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import type { Query } from "../client/hooks.ts";
 import type { ApiError } from "../client/http.ts";
 import { Button } from "./button.tsx";
 import { Notice } from "./display.tsx";
 import "./states.css";
+
+const slowFromMs = 5000;
 
 export interface QueryViewProps<Data> {
   readonly query: Query<Data>;
@@ -15,7 +18,7 @@ export interface QueryViewProps<Data> {
 export function QueryView<Data>({ query, children }: QueryViewProps<Data>) {
   const { data, error, refresh } = query;
   if (data === undefined)
-    return error ? <ErrorState error={error} onRetry={refresh} /> : <Loading />;
+    return error ? <ErrorState error={error} onRetry={refresh} /> : <Waiting />;
   // The connection banner reports a lost node once for the whole page.
   const isStale = error !== null && !error.isDisconnected;
   return (
@@ -75,6 +78,21 @@ export function ErrorNotice({ error }: { error: ApiError | null }) {
       {error.status === 403 && <strong>You lack permission. </strong>}
       {error.message}
     </Notice>
+  );
+}
+
+/** Stands for a query's first response, which takes half a minute to fail if a broker is down. */
+export function Waiting() {
+  const [isSlow, setSlow] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setSlow(true), slowFromMs);
+    return () => clearTimeout(timer);
+  }, []);
+  return (
+    <>
+      {isSlow && <Notice>The cluster has not responded yet. A broker may be slow or down.</Notice>}
+      <Loading />
+    </>
   );
 }
 

@@ -56,6 +56,7 @@ export function Cause({ problem }: { problem: GroupProblem }) {
 
 function CauseLinks({ problem }: { problem: GroupProblem }) {
   const { topic, partition, kind, offset, recordOffset, transaction } = problem;
+  if (kind === "beyondEnd") return null;
   if (kind === "deleted")
     return <a href={link("topicConfigs", { topic })}>Show the topic's retention</a>;
   if (transaction?.ids === null) {

@@ -8,11 +8,11 @@ import {
   ChangeDialog,
   type Column,
   ErrorNotice,
-  Loading,
   numberColumn,
   SegmentedField,
   Table,
   TextField,
+  Waiting,
 } from "../../components/index.ts";
 import { type CliFlags, cli } from "../../text/cli.ts";
 import { formatCount, formatNumber, partitionName } from "../../text/format.ts";
@@ -107,7 +107,7 @@ export function ResetDialog({ group, onClose }: { group: Group; onClose: () => v
       )}
       {fields}
       <ErrorNotice error={preview.error} />
-      {input && !plan && !preview.error && <Loading />}
+      {input && !plan && !preview.error && <Waiting />}
       {plan && (
         <Card flush>
           <Table
