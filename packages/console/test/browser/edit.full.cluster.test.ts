@@ -103,6 +103,7 @@ describeConsole("editing and producing records", { settings }, (fixture) => {
     await append(page, "Value", "X");
     await append(page, "Header 1 value", "Y");
     await append(page, "Header 2 name", "Z");
+    expect(await page.getByRole("dialog").innerText()).toMatch(/^Headers$/m);
     await screenshot(page, "edit-lines");
     await expectAccessible(page);
     await produce(page, "1 of lines-5");

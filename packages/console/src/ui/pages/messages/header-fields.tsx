@@ -15,6 +15,7 @@ export function HeaderFields(props: {
   const { headers, onChange } = props;
   return (
     <div class="stack">
+      {headers.length > 0 && <span class="field-label">Headers</span>}
       {headers.map((header, index) => (
         <HeaderRow
           key={index}
