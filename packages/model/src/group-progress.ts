@@ -37,8 +37,8 @@ export interface GroupProblem {
   readonly ageMs: number | null;
   /** The offset of that record, after any markers and aborted records. Null if it is unknown. */
   readonly recordOffset: number | null;
-  /** Present if an open transaction hides that record. The ids are null if they are unknown. */
-  readonly transaction?: { readonly ids: readonly string[] | null };
+  /** Present if an open transaction hides that record. Its id is null if it is unknown. */
+  readonly transaction?: { readonly id: string | null };
   /** Present if keys wait. The other keys have reached the offset `frontier`. */
   readonly keys?: { readonly waiting: number; readonly frontier: number };
 }
@@ -133,7 +133,7 @@ function unfinishedIn(progress: PartitionProgress, kind: GroupProblem["kind"] | 
     count: lag,
     ageMs: lagMs,
     recordOffset,
-    ...(progress.isBehindTransaction && { transaction: { ids: null } }),
+    ...(progress.isBehindTransaction && { transaction: { id: null } }),
     ...(waitingKeys > 0 && frontier !== undefined && { keys: { waiting: waitingKeys, frontier } }),
   };
   return [problem];

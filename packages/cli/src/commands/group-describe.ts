@@ -88,10 +88,9 @@ function explain(problem: GroupProblem): string {
   const { topic, partition, kind, offset, recordOffset, transaction } = problem;
   const text = explainProblem(problem);
   if (transaction !== undefined) {
-    const { ids } = transaction;
-    if (ids === null) return `${text} Its id is unknown. To look for it:\n  sordini txn list\n`;
-    const names = ids.map((id) => quoted(id)).join(" or ");
-    return `${text} Its id is ${names}. To see it:\n  sordini txn list --state ongoing\n`;
+    const { id } = transaction;
+    if (id === null) return `${text} Its id is unknown. To look for it:\n  sordini txn list\n`;
+    return `${text} Its id is ${quoted(id)}. To see it:\n  sordini txn list --state ongoing\n`;
   }
   if (kind === "deleted" || kind === "beyondEnd" || kind === "uncommitted") return `${text}\n`;
   return (

@@ -12,9 +12,8 @@ import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts"
 import type { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Backlog, measureBacklogs } from "./backlogs.ts";
-import { settled } from "./items.ts";
+import { findBlockingTransactions } from "./blocking-transactions.ts";
 import { surveyCall } from "./survey.ts";
-import { listTransactions } from "./transactions.ts";
 
 /** A group's state in a partition, as its coordinator reports it. */
 export interface GroupPosition extends TopicPartition {
@@ -92,11 +91,11 @@ export async function examineGroups(
     const isChecked = errors.length === 0 && !partitions.some(mayBeStalled);
     return { problems: findProblems(partitions, readings?.get(group)), errors, isChecked };
   });
-  const isBlocked = found.some(({ problems }) => problems.some((each) => each.transaction));
-  const idsIn = isBlocked ? await findOpenTransactions(context) : null;
+  const blocked = found.flatMap(({ problems }) => problems.filter((each) => each.transaction));
+  const blockerOf = await findBlockingTransactions(context, blocked);
   return found.map(({ problems, errors, isChecked }) => ({
     problems: problems.map((each) =>
-      each.transaction ? { ...each, transaction: { ids: idsIn?.(each) ?? null } } : each,
+      each.transaction ? { ...each, transaction: { id: blockerOf(each) } } : each,
     ),
     errors,
     isChecked,
@@ -132,20 +131,4 @@ async function readLagHistory({ brokers, metadata }: LeadersContext) {
       agesMs.map((ageMs, at) => ({ timeMs: -ageMs, lag: values[at] ?? null })),
     ]),
   );
-}
-
-/**
- * Returns a lookup of the open transactions of a partition, oldest first. It returns null if they
- * could not be listed, or if the user may not describe them.
- */
-async function findOpenTransactions(context: LeadersContext) {
-  const states = ["Ongoing", "PrepareCommit", "PrepareAbort"] as const;
-  const listed = await settled("transactions", listTransactions(context, { states }));
-  if (listed.error !== null) return null;
-  const writes = listed.value
-    .toSorted((a, b) => (a.startedAtMs ?? Infinity) - (b.startedAtMs ?? Infinity))
-    .flatMap(({ transactionalId: id, partitions }) => partitions.map((each) => ({ ...each, id })));
-  const byPartition = Map.groupBy(writes, partitionName);
-  return (partition: TopicPartition) =>
-    byPartition.get(partitionName(partition))?.map(({ id }) => id) ?? null;
 }

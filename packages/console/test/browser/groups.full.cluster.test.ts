@@ -113,8 +113,17 @@ describeConsole("groups that are stuck", {}, (fixture) => {
     const aborted = await producer.transaction();
     await aborted.send("payments", { value: "aborted" });
     await aborted.abort();
+    // This transaction is older, but its record in the partition comes later.
+    await createTopic(fixture, "audits", [0]);
+    await using auditor = fixture.client.producer({
+      transactionalId: "auditor",
+      transactionTimeoutMs: 600_000,
+    });
+    const older = await auditor.transaction();
+    await older.send("audits", { value: "first" });
     const open = await producer.transaction();
     await open.send("payments", { value: "the blocking record" });
+    await older.send("payments", { value: "a later record" });
     await startHanging(fixture, { group: "ledger", topic: "payments" });
 
     const page = await fixture.open("/ui/groups/ledger");
@@ -125,12 +134,14 @@ describeConsole("groups that are stuck", {}, (fixture) => {
         "getComputedStyle(document.querySelector('.groups-cause')).textDecorationLine",
       ),
     ).toBe("underline");
+    expect(await page.getByRole("link", { name: "Show transaction" }).count()).toBe(1);
     await screenshot(page, "group-transaction");
     await expectAccessible(page);
     await link.click();
     await page.getByRole("dialog").getByText("Ongoing").waitFor();
 
     await open.commit();
+    await older.commit();
     await page.goBack();
     await page.getByRole("link", { name: "Show record", exact: true }).click();
     await expect

@@ -59,7 +59,7 @@ function CauseLinks({ problem }: { problem: GroupProblem }) {
   if (kind === "beyondEnd") return null;
   if (kind === "deleted")
     return <a href={link("topicConfigs", { topic })}>Show the topic's retention</a>;
-  if (transaction?.ids === null) {
+  if (transaction?.id === null) {
     return (
       <>
         Its id is unknown. <a href={link("transactions")}>Show transactions</a>
@@ -68,13 +68,9 @@ function CauseLinks({ problem }: { problem: GroupProblem }) {
   }
   if (transaction !== undefined) {
     return (
-      <>
-        {transaction.ids.map((id) => (
-          <a key={id} class="groups-cause" href={link("transactions", { id })}>
-            Show transaction "{id}"
-          </a>
-        ))}
-      </>
+      <a class="groups-cause" href={link("transactions", { id: transaction.id })}>
+        Show transaction "{transaction.id}"
+      </a>
     );
   }
   // Without an exact offset, the list of records begins with the right one.
