@@ -175,3 +175,15 @@ test("a date must exist", () => {
   const dates = ["2024-02-29", "2023-02-29", "2024-04-31", "2024-13-01", "2024-01-00"];
   expect(dates.map(parseDate)).toEqual([19_782, null, null, null, null]);
 });
+
+test.each([
+  [["double", "long"], "9007199254740993", '{"long":9007199254740993}'],
+  [["int", "double", "long"], "9007199254740993.0", '{"long":9007199254740993}'],
+  [["float", "int"], "16777217", '{"int":16777217}'],
+  [["double", "long"], "7", '{"double":7}'],
+  [["double", "long"], '{"double":9007199254740993}', '{"double":9007199254740992}'],
+  [["double", "int"], "9007199254740993", '{"double":9007199254740992}'],
+])("the union %j rounds the integer %s only if it must", (union, text, expected) => {
+  const codec = codecOf(union);
+  expect(codec.toJson(codec.fromJson(text))).toBe(expected);
+});

@@ -200,6 +200,10 @@ class Encoder {
     const { byName, byKind } = indexUnion(union);
     const plain = byKind.get(kindOfValue(value));
     const attempts = [...(plain ?? union.branches.keys())].map((position) => ({ position, value }));
+    if (value instanceof JsonNumber && attempts.length > 1 && !context.isDefault) {
+      const loss = (position: number) => Number(rounds(union.branches[position], value));
+      attempts.sort((a, b) => loss(a.position) - loss(b.position));
+    }
     const [entry] = isObject(value) && value.size === 1 && !context.isDefault ? value : [];
     const tagged = entry && byName.get(entry[0]);
     if (entry && tagged !== undefined) attempts.unshift({ position: tagged, value: entry[1] });
@@ -219,6 +223,14 @@ class Encoder {
     if (tagged !== undefined || plain?.length === 1) return first;
     return expected(`one of the types ${list(union.branches.map(branchName))}`, value, context);
   }
+}
+
+/** Returns true if the number is an integer that would lose digits as this type. */
+function rounds(type: AvroType | undefined, { text }: JsonNumber): boolean {
+  if (type?.kind !== "float" && type?.kind !== "double") return false;
+  const integer = parseScaled(text, { precision: 19, scale: 0 });
+  const stored = type.kind === "float" ? Math.fround(Number(text)) : Number(text);
+  return integer !== null && BigInt(stored) !== integer;
 }
 
 interface ParsedBytes {

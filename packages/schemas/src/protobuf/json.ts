@@ -26,6 +26,8 @@ import {
   type Struct,
   type Value,
 } from "@bufbuild/protobuf/wkt";
+import { parseScaled } from "../avro/logical-types.ts";
+import { JsonNumber } from "../exact-json.ts";
 
 type Properties = Record<string, unknown>;
 
@@ -38,6 +40,8 @@ const emptyValues = new Map<string, JsonValue>([
 ]);
 
 const dynamicTypes = /^google\.protobuf\.(Struct|Value|ListValue)$/;
+/** Finds a number with many digits or with an exponent. */
+const mayRound = /[\d.]{16}|\d[eE][+-]?\d+\s*(?:[,\]}]|$)/;
 const ordinaryTypes = new WeakMap<DescMessage, DescMessage>();
 
 /** Returns the JSON of a decoded message. */
@@ -51,13 +55,26 @@ export function printMessage(type: DescMessage, message: Message, registry: Regi
 
 /** Builds a message from JSON in the form that `printMessage` returns. Throws if it is invalid. */
 export function parseMessage(type: DescMessage, text: string, registry: Registry): Message {
-  if (!/\d{16}/.test(text)) return buildMessage(type, JSON.parse(text) as JsonValue, registry);
-  // An integer that a double may not hold is a bigint, until the type of its field is known.
-  const json = JSON.parse(text, (_key, value: unknown, context?: { source?: string }) => {
-    const source = context?.source ?? "";
-    return /^-?\d+$/.test(source) && !Number.isSafeInteger(value) ? BigInt(source) : value;
-  }) as JsonValue;
-  return buildMessage(type, json, registry);
+  const reviver = mayRound.test(text) ? keepDigits : undefined;
+  return buildMessage(type, JSON.parse(text, reviver) as JsonValue, registry);
+}
+
+/** A number that a double would round to another integer stays text until its field is known. */
+function keepDigits(_key: string, value: unknown, context?: { source?: string }): unknown {
+  if (typeof value !== "number") return value;
+  const source = context?.source ?? "";
+  if (isDigits(source)) return Number.isSafeInteger(value) ? value : new JsonNumber(source);
+  if (!Number.isInteger(value) || Math.abs(value) > 2 ** 64) return value;
+  return integerOf(source) === BigInt(value) ? value : new JsonNumber(source);
+}
+
+function isDigits(text: string): boolean {
+  return /^-?\d+$/.test(text);
+}
+
+/** Returns null if the number has a fraction, or is far beyond 64 bits. */
+function integerOf(text: string): bigint | null {
+  return parseScaled(text, { precision: 20, scale: 0 });
 }
 
 function buildMessage(type: DescMessage, json: JsonValue, registry: Registry): Message {
@@ -77,7 +94,7 @@ function buildMessage(type: DescMessage, json: JsonValue, registry: Registry): M
       const fields =
         "@type" in given
           ? parseAny(own, given, registry)
-          : { ...fromJson(asOrdinary(own), quoteBigints(given)), $typeName: own.typeName };
+          : { ...fromJson(asOrdinary(own), quoteNumbers(given)), $typeName: own.typeName };
       repairs.push(() => Object.assign(locate() as Message, fields));
       return empty;
     }
@@ -86,7 +103,7 @@ function buildMessage(type: DescMessage, json: JsonValue, registry: Registry): M
       if (field?.message === undefined) return content;
       const locateField = () => contentOf(field, locate() as Message) as Properties;
       if (field.fieldKind === "message") return prepare(field.message, content, locateField);
-      if (typeof content !== "object" || content === null) return content;
+      if (!Array.isArray(content) && !isObject(content)) return content;
       return mapItems(content, (item, key) =>
         prepare(
           field.message,
@@ -97,7 +114,7 @@ function buildMessage(type: DescMessage, json: JsonValue, registry: Registry): M
     });
   };
   const prepared = prepare(type, json, () => message);
-  const message: Message = fromJson(type, quoteBigints(prepared), { registry });
+  const message: Message = fromJson(type, quoteNumbers(prepared), { registry });
   for (const repair of repairs) repair();
   return message;
 }
@@ -110,29 +127,28 @@ function parseAny(any: DescMessage, json: JsonObject, registry: Registry): Prope
   const holdsAny = name === any.typeName;
   if (type === undefined || (isWellKnown(type) && !holdsAny)) {
     const given = dynamicTypes.test(name) ? toDoubles(json) : json;
-    return { ...fromJson(any, quoteBigints(given), { registry }), typeUrl };
+    return { ...fromJson(any, quoteNumbers(given), { registry }), typeUrl };
   }
   const content = holdsAny ? (fields["value"] ?? null) : fields;
   return { typeUrl, value: toBinary(type, buildMessage(type, content, registry)) };
 }
 
-/** The mapping accepts a string for every kind of number. */
-function quoteBigints(json: JsonValue): JsonValue {
-  return mapBigints(json, String);
+/** The mapping accepts a string for every kind of number, but only digits for a 64-bit integer. */
+function quoteNumbers(json: JsonValue): JsonValue {
+  return mapKeptNumbers(json, (text) => String(integerOf(text) ?? text));
 }
 
 /** A Value has only doubles. An integer that would lose digits there becomes a string. */
 function toDoubles(json: JsonValue): JsonValue {
-  return mapBigints(json, (integer) => {
-    const digits = String(integer);
-    return String(Number(digits)) === digits ? Number(digits) : digits;
-  });
+  return mapKeptNumbers(json, (text) =>
+    isDigits(text) && String(Number(text)) !== text ? text : Number(text),
+  );
 }
 
-function mapBigints(json: JsonValue | bigint, convert: (integer: bigint) => JsonValue): JsonValue {
-  if (typeof json === "bigint") return convert(json);
+function mapKeptNumbers(json: JsonValue, convert: (text: string) => JsonValue): JsonValue {
+  if (json instanceof JsonNumber) return convert(json.text);
   if (typeof json !== "object" || json === null) return json;
-  return mapItems(json, (item) => mapBigints(item, convert));
+  return mapItems(json, (item) => mapKeptNumbers(item, convert));
 }
 
 /** A parsed map stores the keys "01" and "1e0" as "1". */
@@ -236,5 +252,6 @@ function isWellKnown({ typeName }: DescMessage): boolean {
 }
 
 function isObject(json: JsonValue): json is JsonObject {
+  if (json instanceof JsonNumber) return false;
   return typeof json === "object" && json !== null && !Array.isArray(json);
 }

@@ -91,3 +91,25 @@ test.each([
   const encode = (value: unknown) => codec.fromJson(JSON.stringify({ it: { [key]: value } }));
   expect(encode({ seconds: 1 })).toEqual(encode("1970-01-01T00:00:01Z"));
 });
+
+test.each([
+  ["9007199254740993.0", "9007199254740993"],
+  ["-9.007199254740993e15", "-9007199254740993"],
+  ["1234567E+12", "1234567000000000000"],
+  ["9223372036854775807.00", "9223372036854775807"],
+  ["1e3", "1000"],
+])("the int64 %s keeps every digit", (given, digits) => {
+  const codec = codecOf("int64 a = 1; repeated sint64 b = 2; google.protobuf.Int64Value c = 3;");
+  const json = codec.toJson(codec.fromJson(`{"a":${given},"b":[${given} ],"c":${given}}`));
+  expect(JSON.parse(json)).toEqual({ a: digits, b: [digits], c: digits });
+});
+
+test.each(["9007199254740993.5", "4503599627370497.5", "1.00000000000000001", "1e19", "1e-400"])(
+  "%s is refused as an int64, but is a number as a double or a Value",
+  (given) => {
+    const codec = codecOf("optional int64 a = 1; double b = 2; google.protobuf.Value c = 3;");
+    expect(() => codec.fromJson(`{"a":${given}}`)).toThrow("M.a");
+    const json = codec.toJson(codec.fromJson(`{"b":${given},"c":[${given}]}`));
+    expect(JSON.parse(json)).toEqual({ b: Number(given), c: [Number(given)] });
+  },
+);
