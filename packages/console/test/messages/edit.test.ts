@@ -111,6 +111,30 @@ test("an edit of one part leaves the others as they are", async () => {
   );
 });
 
+test("an edit of a Protobuf key or value changes only the field that was edited", async () => {
+  // Both message types have the field `id`, so only the index path tells them apart.
+  const paths = fc.constantFrom(["00", "shop.Created"], ["0202", "shop.Refunded"]);
+  const unknown = fc.constantFrom("", "7801", "7a0161");
+  const sides = fc.constantFrom("key", "value");
+  const id = fc.stringMatching(/^[a-z]{1,9}$/);
+  const edits = fc.tuple(records, sides, paths, unknown, id);
+  await fc.assert(
+    fc.property(edits, ([others, side, [path, type], extra, newId]) => {
+      const withId = (each: string): RawRecord => {
+        const payload = [...hex(path + extra), 0x0a, each.length, ...utf8(each)];
+        const headers = others.headers.filter(([header]) => !header.endsWith("_schema_id"));
+        return { ...others, headers, [side]: writeFrame(1, Uint8Array.from(payload)) };
+      };
+      const edited = resend(withId("old"), (form) => {
+        const content = form[side] as Content;
+        expect(content.messageName).toBe(type);
+        return { [side]: { ...content, text: content.text.replace("old", newId) } };
+      });
+      expect(edited).toEqual({ record: withId(newId), losses: [] });
+    }),
+  );
+});
+
 test("typing into a text area keeps the line breaks around the edit", async () => {
   await fc.assert(
     fc.property(text, text, text, (before, selected, after) => {
@@ -125,6 +149,20 @@ test("typing into a text area keeps the line breaks around the edit", async () =
   expect(applyShownEdit("a\r\nb", "a\nb\n", 4)).toBe("a\r\nb\r\n");
   expect(applyShownEdit("a\r\n\nb", "a\nb", 1)).toBe("a\nb");
   expect(applyShownEdit("a\r\n\nb", "a\nb", 2)).toBe("a\r\nb");
+});
+
+test("a text area shows what was typed, even if an edit puts a CR before an LF", async () => {
+  await fc.assert(
+    fc.property(fc.tuple(text, fc.nat(), fc.nat(2), text), ([old, seed, deleted, typed]) => {
+      const before = withLineFeeds(old);
+      const start = seed % (before.length + 1);
+      const upToCaret = before.slice(0, start) + withLineFeeds(typed);
+      const shown = upToCaret + before.slice(start + deleted);
+      expect(withLineFeeds(applyShownEdit(old, shown, upToCaret.length))).toBe(shown);
+    }),
+    { numRuns: 1_000 },
+  );
+  expect(applyShownEdit("a\rb", "a\n\nb", 3)).toBe("a\r\r\nb");
 });
 
 test("a part that is too long to edit is kept", () => {

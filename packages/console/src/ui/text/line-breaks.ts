@@ -24,11 +24,16 @@ export function applyShownEdit(text: string, shown: string, caret: number): stri
   extendSuffix(shortest - prefix);
   const inserted = shown.slice(prefix, shown.length - suffix);
   const lineBreak = /\r(?!\n)|(?<!\r)\n/.test(text) ? "\n" : "\r\n";
-  return (
-    text.slice(0, indexIn(text, prefix)) +
-    inserted.replaceAll("\n", lineBreak) +
-    text.slice(indexIn(text, before.length - suffix))
-  );
+  return [
+    text.slice(0, indexIn(text, prefix)),
+    inserted.replaceAll("\n", lineBreak),
+    text.slice(indexIn(text, before.length - suffix)),
+  ].reduce(joinKeepingLines);
+}
+
+/** An LF after a lone CR would form one line break with it, so that LF becomes a CR LF. */
+function joinKeepingLines(left: string, right: string): string {
+  return left.endsWith("\r") && right.startsWith("\n") ? `${left}\r${right}` : left + right;
 }
 
 function indexIn(text: string, shownIndex: number): number {
