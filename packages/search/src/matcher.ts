@@ -16,11 +16,15 @@ export interface Conditions {
   readonly keyStart?: number;
   /** The text from which `key` was encoded. A key that is shown as this text matches too. */
   readonly keyText?: string | undefined;
-  /**
-   * What follows the schema id in `key`. A key with these bytes matches whichever schema it names,
-   * because a later version of a Protobuf schema shows the same bytes with more fields.
-   */
-  readonly keyPayload?: Uint8Array | undefined;
+  /** A later version of a Protobuf schema shows the same bytes with more fields, so they match. */
+  readonly keyPayload?: KeyPayload | undefined;
+}
+
+interface KeyPayload {
+  /** What follows the schema id in `key`. */
+  readonly bytes: Uint8Array;
+  /** The ids and GUIDs of the versions of its schema. Elsewhere, the bytes mean another key. */
+  readonly schemas: ReadonlySet<number | string>;
 }
 
 /** Tests records against all conditions, starting with the cheapest. It is safe in a server. */
@@ -57,9 +61,9 @@ export class Matcher {
   }
 }
 
-function hasKeyPayload({ key, headers }: SearchedRecord, payload: Uint8Array): boolean {
+function hasKeyPayload({ key, headers }: SearchedRecord, { bytes, schemas }: KeyPayload): boolean {
   const header = headers.findLast((each) => each.key === schemaIdHeaders.key);
   const frame = key && readRecordFrame(key, header?.value);
-  // A small 64-bit integer looks like a frame with the id 0.
-  return frame !== null && frame.id !== 0 && Buffer.compare(frame.payload, payload) === 0;
+  if (frame === null || Buffer.compare(frame.payload, bytes) !== 0) return false;
+  return schemas.has(typeof frame.id === "number" ? frame.id : frame.id.guid);
 }

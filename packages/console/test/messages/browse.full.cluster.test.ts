@@ -1,4 +1,5 @@
 import { Client, planRedrive, redrive } from "@sordini/client";
+import { writeFrame } from "@sordini/schemas/wire";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readPage, readRecord, type Start, type View } from "../../src/api/messages/browse.ts";
@@ -84,6 +85,32 @@ test("looks up a key in every partition, however its JSON is written", async () 
   expect(found).toMatchObject({ values: "7 7 7 7", status: "end" });
 });
 
+test("a lookup by schema matches the same bytes only in versions of that schema", async () => {
+  const registry = client.schemaRegistry();
+  const register = (subject: string, fields: string) =>
+    registry.register(subject, {
+      schemaType: "PROTOBUF",
+      schema: `syntax = "proto3"; message Key { ${fields} }`,
+    });
+  const first = await register("users-key", "int64 user = 1;");
+  const second = await register("users-key", "int64 user = 1; string region = 2;");
+  const other = await register("users-key-of-orders", "int64 order = 1;");
+  await registry.deleteVersion("users-key", 1);
+  await client.admin().createTopics([{ name: "users", partitions: 1 }]);
+  const payload = Uint8Array.of(0, 8, 7);
+  const guid = Buffer.from(`01${first.guid.replaceAll("-", "")}00`, "hex");
+  await using producer = client.producer();
+  await producer.sendMany("users", [
+    ...Object.entries({ first, second, other }).map(([value, { id }]) => {
+      return { key: writeFrame(id, payload), value };
+    }),
+    { key: payload.subarray(1), value: "guid", headers: [["__key_schema_id", guid]] },
+  ]);
+  const key = { encoding: "schema", schemaId: second.id, text: '{"user":7}' } as const;
+  const found = await page({ ...viewOf("users"), key }, { at: "oldest" }, 50);
+  expect(found.values).toBe("first second guid");
+});
+
 test("hides aborted records and markers, and reports an open transaction", async () => {
   await fill("ledger", { partitions: 1, count: 2 });
   await using producer = client.producer({ transactionalId: "ledger" });
@@ -137,8 +164,28 @@ test("an export fails if its topic is recreated while it runs", async () => {
   expect((await updates.next()).value).toMatchObject({ status: "scanning" });
   await client.admin().deleteTopics(["renewed"]);
   await create();
-  const statuses = Array.fromAsync(updates, ({ status, unavailable }) => [status, ...unavailable]);
-  await expect(statuses).rejects.toThrow("deleted and created again");
+  // The browser may save the file after any event, because of its size limit.
+  await expect(updates.next()).rejects.toThrow("deleted and created again");
+});
+
+test("a record is not read from a topic that is recreated after its id was checked", async () => {
+  await fill("swapped", { partitions: 1, count: 1 });
+  const admin = client.admin();
+  const readBatches: typeof admin.readBatches = async (...parameters) => {
+    await admin.deleteTopics(["swapped"]);
+    await fill("swapped", { partitions: 1, count: 1 });
+    return admin.readBatches(...parameters);
+  };
+  const slow = {
+    describeTopics: admin.describeTopics.bind(admin),
+    listOffsets: admin.listOffsets.bind(admin),
+    readBatches,
+  };
+  const record = readRecord(
+    { ...context(), client: { admin: () => slow } as unknown as Client },
+    { ...viewOf("swapped"), partition: 0, offset: 0, rendering: "raw" },
+  );
+  await expect(record).rejects.toThrow("deleted and created again");
 });
 
 test("a tail shows all of a slow topic, and counts what it skips of a fast one", async () => {

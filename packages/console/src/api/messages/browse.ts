@@ -91,8 +91,8 @@ export async function* readPage<Form extends Rendering>(
     status = statusOf(scan, { isLate: performance.now() >= endsAtMs });
     const isOnlyProgress = rows.length === 0 && status === "scanning";
     if (isOnlyProgress && performance.now() < reportedAtMs + progressIntervalMs) continue;
-    const isLastOfSeveral = status !== "scanning" && reportedAtMs > -Infinity;
-    if (isLastOfSeveral) await checkSameTopic(admin, view.topic, snapshot);
+    // The caller may stop after any event, so none may have the rows of a later topic.
+    if (!isOnlyProgress) await checkSameTopic(admin, view.topic, snapshot);
     reportedAtMs = performance.now();
     const last = new Map([...origin, ...scan.positions]);
     const [low, high] = direction === "forward" ? [first, last] : [last, first];
@@ -112,7 +112,7 @@ export async function* readPage<Form extends Rendering>(
   }
 }
 
-/** Batches are read by the topic's name, so a long scan could continue in a later topic. */
+/** Batches are read by the topic's name, so they could come from a later topic. */
 async function checkSameTopic(admin: Admin, topic: string, { topicId }: Snapshot): Promise<void> {
   const [described] = await admin.describeTopics([topic]);
   if (described?.topicId === topicId) return;
@@ -157,7 +157,9 @@ export async function readRecord<Form extends Rendering>(
   });
   while (!scan.isDone) {
     const [record] = await scan.step();
-    if (record !== undefined) return { record, topicId };
+    if (record === undefined) continue;
+    await checkSameTopic(admin, topic, snapshot);
+    return { record, topicId };
   }
   throw missing(
     scan.unavailable[0]?.reason ??
@@ -179,7 +181,10 @@ export async function resolveView(
   const { key } = (await inspection.encode(draft)).record;
   if (key === null) throw new EndpointError("A lookup needs a key.");
   const keyText = ["text", "json", "schema"].includes(content.encoding) ? content.text : undefined;
-  const keyPayload = content.encoding === "schema" ? readFrame(key)?.payload : undefined;
+  const frame = content.encoding === "schema" ? readFrame(key) : null;
+  const keyPayload = frame
+    ? { bytes: frame.payload, schemas: await inspection.versionsOf(frame.id, topic) }
+    : undefined;
   return { selection, conditions: { search, filter, key, keyText, keyPayload } };
 }
 

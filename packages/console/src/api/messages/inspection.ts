@@ -90,6 +90,23 @@ export class Inspection {
     return valueOf(await this.#worker.call("messageTypes", { request, schemas: this.#schemas }));
   }
 
+  /**
+   * Returns the ids and GUIDs of all versions of a schema. Many subjects can share a simple schema,
+   * so those that are named after the topic are preferred.
+   */
+  async versionsOf(schemaId: number, topic: string): Promise<Set<SchemaKey>> {
+    const registry = this.#client.schemaRegistry();
+    const all = (await registry.listUses(schemaId, { deleted: true })).map((use) => use.subject);
+    const own = all.filter((subject) => subject.startsWith(`${topic}-`));
+    const keys = new Set<SchemaKey>([schemaId]);
+    for (const prefix of new Set((own.length > 0 ? own : all).slice(0, schemaLookupsMax))) {
+      for (const { subject, id, guid } of await registry.listSchemas({ prefix, deleted: true })) {
+        if (subject === prefix) keys.add(id).add(guid);
+      }
+    }
+    return keys;
+  }
+
   /** Returns a value of a schema as JSON text. */
   async sample(request: { schemaId: number; messageName?: string | undefined }): Promise<string> {
     await this.#lookUpAll([request.schemaId]);
