@@ -176,7 +176,7 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     ...coordinators,
     fetch: new FetchPath({ ...shared, rack, selectsByRack }),
     offsets: new OffsetLister(shared),
-    backlogs: new BacklogReader(shared),
+    backlogs: new BacklogReader({ ...shared, inspector: options.inspector }),
     otherReplicas,
     deleter: new RecordDeleter({ ...shared, otherReplicas }),
     matchTopics: options.matchTopics,

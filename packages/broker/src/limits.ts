@@ -126,6 +126,8 @@ export const timeLookupsPerStepMax = 8;
 /** The number and size of the reads that search for the first record of a backlog. */
 export const backlogReadsMax = 5;
 export const backlogReadBytes = 256 * 1024;
+/** If the timestamps of a batch span this long, the age of a backlog comes from its records. */
+export const backlogInspectedSpanMs = 1_000;
 
 // Replication
 

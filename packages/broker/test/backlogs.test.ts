@@ -34,14 +34,17 @@ test("the age is that of the first unread record, and 0 at or beyond the end", a
   expect(await backlogsAt(topic, [2])).toEqual([{ logStart: 0, highWatermark: 2, ageMs: 0 }]);
 });
 
-test("inside a batch, the age is never too high", async () => {
+test.each([
+  { written: [100, 200, 300], measured: [100, 300, 300] },
+  { written: [100, 200, 9_000], measured: [100, 200, 9_000] },
+])("inside a batch, the age is less than a second too low: %j", async ({ written, measured }) => {
   const topic = await TransactionalTopic.start([1]);
   const builder = new BatchBuilder({ bytesMax: 1_000 });
-  for (const timestamp of [100, 200, 300]) builder.append({ value: "x" }, timestamp);
+  for (const timestamp of written) builder.append({ value: "x" }, timestamp);
   const bytes = builder.build({ crc32c });
   topic.leader.append(bytes, [...iterateBatches(bytes)]);
   await topic.cluster.time.advance(50);
-  expect(await timestampsAt(topic, [0, 1, 2])).toEqual([100, 300, 300]);
+  expect(await timestampsAt(topic, [0, 1, 2])).toEqual(measured);
 });
 
 test("markers and aborted records have no age, but an open transaction has", async () => {
@@ -51,11 +54,13 @@ test("markers and aborted records have no age, but an open transaction has", asy
   await topic.write(7, "b=aborted", 200);
   await topic.end(7, "abort");
   expect(await timestampsAt(topic, [0, 1, 2, 3])).toEqual([100, 0, 0, 0]);
+  expect(await backlogsAt(topic, [1])).toMatchObject([{ hasNoRecords: true }]);
   await topic.write(7, "c=open", 300);
   expect(await timestampsAt(topic, [1])).toEqual([300]);
   const [committed, open] = await backlogsAt(topic, [0, 1]);
   expect(committed).toMatchObject({ recordOffset: 0 });
   expect(committed).not.toHaveProperty("isBehindTransaction");
+  expect(open).not.toHaveProperty("hasNoRecords");
   expect(open).toMatchObject({ recordOffset: 4, isBehindTransaction: true });
 });
 

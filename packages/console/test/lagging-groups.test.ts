@@ -27,6 +27,12 @@ test("stalled groups come first, however old the records of idle groups are", ()
   expect(worst.slice(0, 3).map(({ members }) => members)).toEqual([1, 1, 1]);
 });
 
+test("a group that has only transaction markers left is not behind", () => {
+  const groups = [summary("done", { lagMs: 0, hasNoRecords: true }), summary("new", { lagMs: 0 })];
+  const { worst } = rankGroups({ groups, complete: true, warnings: [] });
+  expect(worst.map(({ group }) => group)).toEqual(["new"]);
+});
+
 test("the number of groups is unknown if the list is incomplete", () => {
   expect(rankGroups({ groups: [], complete: false, warnings: ["x"] }).groups).toBeNull();
 });

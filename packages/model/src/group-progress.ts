@@ -46,6 +46,8 @@ export interface GroupProblem {
 /** What is known about a group in one partition. Without a commit, the lag is the whole log. */
 export interface PartitionProgress extends Pick<GroupProblem, "topic" | "partition"> {
   readonly offset: number | null;
+  /** The committed offset after the log's bounds were read, if it was read again. */
+  readonly laterOffset?: number | undefined;
   readonly endOffset: number | null;
   readonly lag: number | null;
   readonly lagMs: number | null;
@@ -54,6 +56,7 @@ export interface PartitionProgress extends Pick<GroupProblem, "topic" | "partiti
   readonly isAssigned: boolean;
   readonly recordOffset: number | null;
   readonly isBehindTransaction: boolean;
+  readonly hasNoRecords?: boolean;
   readonly frontier?: number;
   readonly waitingKeys?: number;
 }
@@ -87,6 +90,24 @@ export function findNeverCommitted<
   return partitions.filter(({ topic, isAssigned }) => isAssigned && !committedTopics.has(topic));
 }
 
+type Remainder = Pick<PartitionProgress, "lag" | "hasNoRecords">;
+
+/** Whether no record is left to read. The lag itself also counts markers and aborted records. */
+export function isCaughtUp(progress: Remainder): boolean {
+  return progress.lag === 0 || progress.hasNoRecords === true;
+}
+
+/** Whether partitions have a lag, but only of transaction markers and aborted records. */
+export function hasOnlyMarkers(partitions: readonly Remainder[]): boolean {
+  return partitions.every(isCaughtUp) && partitions.some(({ lag }) => lag !== 0);
+}
+
+/** Whether records seem lost, but the group may have committed them since its offset was read. */
+export function needsLaterOffset(progress: PartitionProgress): boolean {
+  const isActive = progress.isAssigned || !isOld(progress.commitAgeMs);
+  return isActive && deletedIn(progress).length > 0;
+}
+
 /** Whether a stall cannot be ruled out, because a member has a record of an unknown age. */
 export function mayBeStalled(progress: PartitionProgress): boolean {
   const { offset, isAssigned, lag, lagMs, commitAgeMs } = progress;
@@ -113,7 +134,7 @@ function kindOf(
 ) {
   const { offset, lag, commitAgeMs, waitingKeys = 0 } = progress;
   if (offset === null) {
-    if (lag === 0) return null;
+    if (isCaughtUp(progress)) return null;
     return hasNeverCommitted && lag !== null ? "neverCommitted" : "uncommitted";
   }
   // While keys wait, the others make progress without changing the lag.
@@ -140,8 +161,9 @@ function unfinishedIn(progress: PartitionProgress, kind: GroupProblem["kind"] | 
 }
 
 function deletedIn(progress: PartitionProgress): GroupProblem[] {
-  const { topic, partition, offset } = progress;
-  if (offset === null) return [];
+  const { topic, partition } = progress;
+  if (progress.offset === null) return [];
+  const offset = Math.max(progress.offset, progress.laterOffset ?? 0);
   const count = firstRemaining(progress) - offset;
   if (count <= 0) return [];
   return [{ topic, partition, kind: "deleted", offset, count, ageMs: null, recordOffset: null }];
@@ -170,6 +192,8 @@ export function needsAttention({ kind, count, ageMs }: GroupProblem): boolean {
   // A group that has read everything often stops at a transaction marker, which may be deleted.
   if (kind === "deleted") return count !== 1;
   if (kind === "waitingKeys") return isOld(ageMs);
+  // Every new group is without a commit for a few seconds.
+  if (kind === "neverCommitted") return ageMs === null || isOld(ageMs);
   return kind !== "uncommitted";
 }
 

@@ -1,9 +1,17 @@
 import { type Clock, isFailure, type Millis, type Offset } from "@sordini/base";
-import { type BatchHeader, deleteHorizonBit, iterateBatches } from "@sordini/records";
+import {
+  type BatchHeader,
+  deleteHorizonBit,
+  type FoundRecord,
+  iterateBatches,
+  type OpaqueBatch,
+  opaqueBatch,
+} from "@sordini/records";
+import type { RecordInspector } from "@sordini/storage";
 import type { Call } from "../admission/caller.ts";
 import type { PartitionFailure } from "../api.ts";
 import type { LoadedAborts } from "../replicas/aborted-batches.ts";
-import { backlogReadBytes, backlogReadsMax } from "../limits.ts";
+import { backlogInspectedSpanMs, backlogReadBytes, backlogReadsMax } from "../limits.ts";
 import {
   findLeaderReplica,
   type PartitionWithEpoch,
@@ -33,17 +41,19 @@ export interface Backlog {
   readonly recordOffset?: Offset;
   /** True if that record is at or after the last stable offset. */
   readonly isBehindTransaction?: boolean;
+  /** True if offsets are left, but none of them has such a record. */
+  readonly hasNoRecords?: boolean;
 }
 
 export interface BacklogReaderOptions extends ReplicaLookup {
   readonly clock: Clock;
+  readonly inspector: RecordInspector;
   readonly timeLookups: TimeLookupQueue;
 }
 
 /**
- * Measures consumer lag in time, for the partitions that this broker leads. It looks only at batch
- * headers, so it never decompresses anything, and a consumer that has caught up costs no read at
- * all.
+ * Measures consumer lag in time, for the partitions that this broker leads. A batch's header is
+ * nearly always enough, and a consumer that has caught up costs no read at all.
  */
 export class BacklogReader {
   readonly #options: BacklogReaderOptions;
@@ -93,19 +103,37 @@ export class BacklogReader {
     try {
       const range = { from: position.offset, end: backlog.highWatermark };
       const found = await findFirstRecord(leader, range);
-      if (found === "noRecord") return { ...backlog, ageMs: 0 };
+      if (found === "noRecord") return { ...backlog, ageMs: 0, hasNoRecords: true };
       if (found === "unknown") return backlog;
-      const { header, offset } = found;
-      const timestampMs = timestampIn(header, offset);
+      const { batch, offset } = found;
+      const timestampMs = await this.#timestampIn(batch, offset);
       return {
         ...backlog,
         ageMs: timestampMs < 0 ? null : Math.max(0, this.#options.clock.wallMs() - timestampMs),
-        ...(hasNoGaps(header) && { recordOffset: offset }),
+        ...(hasNoGaps(batch.header) && { recordOffset: offset }),
         ...(offset >= (leader.lastStable ?? Infinity) && { isBehindTransaction: true }),
       };
     } catch (error) {
       return leader.toReadError(error);
     }
+  }
+
+  /**
+   * The header has only the timestamp of the batch's original first record and the largest one. The
+   * largest stands in for any other record if the two are close, or if the records cannot be read
+   * now. The age is then never too high.
+   */
+  async #timestampIn(batch: OpaqueBatch, offset: Offset): Promise<Millis> {
+    const { header } = batch;
+    const { baseTimestamp, maxTimestamp } = header;
+    if (header.timestampType !== "createTime") return maxTimestamp;
+    if ((header.attributes & deleteHorizonBit) === 0) {
+      if (offset <= header.baseOffset && hasNoGaps(header)) return baseTimestamp;
+      if (maxTimestamp - baseTimestamp < backlogInspectedSpanMs) return maxTimestamp;
+    }
+    const query = { kind: "find", timestampMs: -1, offsetMin: offset } as const;
+    const found = await this.#options.inspector.inspect(batch, query, "backlog lookups");
+    return isFailure<FoundRecord>(found) || found.offset < 0 ? maxTimestamp : found.timestampMs;
   }
 }
 
@@ -130,7 +158,7 @@ function lacksAge(
 async function findFirstRecord(
   leader: LeaderReplica,
   { from, end }: { readonly from: Offset; readonly end: Offset },
-): Promise<{ header: BatchHeader; offset: Offset } | "noRecord" | "unknown"> {
+): Promise<{ batch: OpaqueBatch; offset: Offset } | "noRecord" | "unknown"> {
   const aborted = leader.lastStable === undefined ? null : leader.abortedBatches();
   let offset = from;
   for (let reads = 0; reads < backlogReadsMax; reads++) {
@@ -144,9 +172,10 @@ async function findFirstRecord(
     const read = await (block ?? leader).read({ offset, bytesMax, end });
     if (block === null && (await aborted?.load(offset, read)) === false) return "unknown";
     for (const recordSet of read.recordSets) {
-      for (const { header } of iterateBatches(recordSet)) {
-        if (!isDelivered(header, block ?? aborted)) continue;
-        return { header, offset: Math.max(offset, header.baseOffset) };
+      for (const located of iterateBatches(recordSet)) {
+        if (!isDelivered(located.header, block ?? aborted)) continue;
+        const batch = opaqueBatch(recordSet, located);
+        return { batch, offset: Math.max(offset, batch.header.baseOffset) };
       }
     }
     // An empty read means that compaction has left a gap up to the end.
@@ -164,15 +193,4 @@ function isDelivered(header: BatchHeader, aborted: LoadedAborts | null): boolean
 
 function hasNoGaps(header: BatchHeader): boolean {
   return header.recordCount === header.lastOffsetDelta + 1;
-}
-
-/**
- * The header has only the timestamp of the batch's original first record and the largest one. For
- * any other record the largest is used, so the age may be too low by the time that the batch spans.
- */
-function timestampIn(header: BatchHeader, offset: Offset): Millis {
-  const startsAtFirstRecord = offset <= header.baseOffset && hasNoGaps(header);
-  const hasFirstTimestamp =
-    header.timestampType === "createTime" && (header.attributes & deleteHorizonBit) === 0;
-  return startsAtFirstRecord && hasFirstTimestamp ? header.baseTimestamp : header.maxTimestamp;
 }

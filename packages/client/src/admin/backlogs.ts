@@ -20,6 +20,7 @@ export interface Backlog {
   readonly lagMs: number | null;
   readonly recordOffset: number | null;
   readonly isBehindTransaction: boolean;
+  readonly hasNoRecords?: boolean;
   readonly error: SordiniError | null;
 }
 
@@ -28,6 +29,7 @@ interface NextRecord {
   readonly ageMs: number | null;
   readonly recordOffset?: number;
   readonly isBehindTransaction?: boolean;
+  readonly hasNoRecords?: boolean;
 }
 
 type Measured = (Bounds & NextRecord) | SordiniError;
@@ -102,7 +104,8 @@ function toBacklog({ offset }: Position, measured: Measured): Backlog {
   const { end: endOffset, ageMs, recordOffset = null, isBehindTransaction = false } = measured;
   const lag = endOffset - clamped(offset ?? 0, measured);
   const lagMs = offset === null && lag > 0 ? null : ageMs;
-  return { endOffset, lag, lagMs, recordOffset, isBehindTransaction, error: null };
+  const next = { recordOffset, isBehindTransaction, hasNoRecords: measured.hasNoRecords === true };
+  return { endOffset, lag, lagMs, ...next, error: null };
 }
 
 function keyOf(position: Position): string {

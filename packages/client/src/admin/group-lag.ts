@@ -47,10 +47,10 @@ export async function describeGroupLag(
 function toGroupLag({ description, positions }: Progress, examination: Examination): GroupLag {
   const partitions = positions.map((position) => {
     const { isAssigned: _, ...fields } = position;
-    const { endOffset, lag, lagMs, error } = examination.backlogOf(position);
+    const { endOffset, lag, lagMs, hasNoRecords, error } = examination.backlogOf(position);
     // Without a commit, only the consumer knows where it has started.
     if (position.offset === null) return { ...fields, endOffset, lag: null, lagMs: null, error };
-    return { ...fields, endOffset, lag, lagMs, error };
+    return { ...fields, endOffset, lag, lagMs, ...(hasNoRecords && { hasNoRecords }), error };
   });
   return { ...description, partitions, problems: examination.problems };
 }

@@ -4,6 +4,7 @@ import {
   type GroupProblem,
   type LagReading,
   mayBeStalled,
+  needsLaterOffset,
   needsReadings,
 } from "@sordini/model/group-progress";
 import { historyAgesMs, mergeHistory } from "@sordini/model/history";
@@ -13,6 +14,8 @@ import type { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Backlog, measureBacklogs } from "./backlogs.ts";
 import { findBlockingTransactions } from "./blocking-transactions.ts";
+import { fetchGroupOffsets } from "./group-offsets.ts";
+import { settleEachGroup } from "./groups.ts";
 import { surveyCall } from "./survey.ts";
 
 /** A group's state in a partition, as its coordinator reports it. */
@@ -85,8 +88,15 @@ export async function examineGroups(
     positions.map((each) => ({ ...each, ...backlogOf(each) })),
   );
   const readings = progress.some(needsReadings) ? await readLagHistory(context) : null;
+  const doubtful = groups.filter((_, index) => progress[index]?.some(needsLaterOffset));
+  const laterCommits = await readCommitsAgain(
+    context,
+    doubtful.map(({ group }) => group),
+  );
   const found = groups.map(({ group }, index) => {
-    const partitions = progress[index] as (GroupPosition & Backlog)[];
+    const partitions = (progress[index] as (GroupPosition & Backlog)[]).map((each) => {
+      return { ...each, laterOffset: laterCommits.get(group)?.get(partitionName(each))?.offset };
+    });
     const errors = partitions.flatMap(({ error }) => error ?? []);
     const isChecked = errors.length === 0 && !partitions.some(mayBeStalled);
     return { problems: findProblems(partitions, readings?.get(group)), errors, isChecked };
@@ -101,6 +111,20 @@ export async function examineGroups(
     isChecked,
     backlogOf,
   }));
+}
+
+/**
+ * Retention may have deleted records that a group committed just after its offsets were read. If
+ * they cannot be read again, the first ones decide, so that a failure hides no loss.
+ */
+async function readCommitsAgain(context: LeadersContext, groups: readonly string[]) {
+  const outcomes = await settleEachGroup(context, groups, fetchGroupOffsets);
+  return new Map(
+    outcomes.map((each, index) => [
+      groups[index],
+      each.error === null ? indexByPartition(each.value) : null,
+    ]),
+  );
 }
 
 function withOtherPartitions({ metadata }: LeadersContext, positions: readonly GroupPosition[]) {

@@ -1,4 +1,5 @@
 import type { GroupPositions, TimedCommit } from "@sordini/model/calls";
+import { hasOnlyMarkers } from "@sordini/model/group-progress";
 import { errorOfFailure } from "../cluster/calls.ts";
 import { inChunks } from "../cluster/chunks.ts";
 import { isRetriableError } from "../cluster/coordinators.ts";
@@ -63,10 +64,12 @@ export async function summarizeGroups(
       (min, each) => Math.min(min, each.commitAgeMs ?? min),
       Infinity,
     );
+    const backlogs = committed.map((each) => examination.backlogOf(each));
     return {
       ...listing,
       members: warnings.valueOrNull(members, "The members of some groups are unknown"),
-      ...totalLag(committed.map((each) => examination.backlogOf(each))),
+      ...totalLag(backlogs),
+      ...(hasOnlyMarkers(backlogs) && { hasNoRecords: true }),
       commitAgeMs: commitAgeMs === Infinity ? null : commitAgeMs,
       problems: problems.filter(({ kind }, at) => kind !== problems[at - 1]?.kind),
       isChecked: isRead && examination.isChecked && !(members instanceof SordiniError),

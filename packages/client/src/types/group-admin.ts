@@ -93,6 +93,8 @@ export interface GroupPartitionLag extends TopicPartition {
    * transaction markers or aborted records are left, and null if it is unknown.
    */
   readonly lagMs: number | null;
+  /** @internal True if there is a lag, but only of transaction markers or aborted records. */
+  readonly hasNoRecords?: boolean;
   /**
    * The time since the offset was committed, or null if that is unknown or there is no offset. A
    * commit that only records the retries of a waiting key does not count.

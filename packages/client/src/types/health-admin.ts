@@ -110,6 +110,8 @@ export interface GroupSummary extends GroupListing, LagSummary {
   readonly members: number | null;
   /** The time since the group's latest commit, or null if that is unknown or it has none. */
   readonly commitAgeMs: number | null;
+  /** True if there is a lag, but only of transaction markers or aborted records. */
+  readonly hasNoRecords?: boolean;
   /** The most urgent problem of each kind, in the order of their urgency. */
   readonly problems: readonly GroupProblem[];
   /** False if the group may have other problems, because an offset or an age is unknown. */

@@ -8,14 +8,24 @@ interface Queried {
 }
 
 /** Examines a group on a topic of three partitions, whose leader has ten records in each. */
-async function examine(fields: Partial<GroupPosition>, ageMs: number | null) {
+async function examine(fields: Partial<GroupPosition>, ageMs: number | null, laterOffset?: number) {
   /** The partitions in whose logs the leader has looked for a record. */
   const read: number[] = [];
   const describeBacklog = ({ partition, offset }: Queried) => {
     if (offset < 10) read.push(partition);
     return { logStart: 2, highWatermark: 10, ageMs: offset < 10 ? ageMs : 0 };
   };
-  const request = async (_: unknown, { body }: { body: { json: Buffer } }) => {
+  const request = async (_: unknown, { body }: { body: { json?: Buffer } }) => {
+    if (body.json === undefined) {
+      if (laterOffset === undefined) return { errorCode: 30, groups: [] };
+      const commit = {
+        partitionIndex: 0,
+        errorCode: 0,
+        committedOffset: laterOffset,
+        metadata: "",
+      };
+      return { errorCode: 0, groups: [], topics: [{ name: "t", partitions: [commit] }] };
+    }
     const { positions } = JSON.parse(body.json.toString()) as { positions: Queried[] };
     return { errorCode: 0, json: Buffer.from(JSON.stringify(positions.map(describeBacklog))) };
   };
@@ -27,6 +37,7 @@ async function examine(fields: Partial<GroupPosition>, ageMs: number | null) {
     attemptTimeoutMs: () => 5_000,
     capabilities: async () => ({ isSordini: true }),
     connections: { request },
+    coordinatorSearches: new Map([["0 g", Promise.resolve({ host: "b", port: 1 })]]),
   };
   const metadata = {
     include: async () => undefined,
@@ -53,6 +64,19 @@ test("the partitions that a group leaves out are counted without reading their l
 test("the first records of a group that has never committed have their age", async () => {
   const { problems } = await examine({ offset: null, commitAgeMs: null }, 5);
   expect(problems?.[0]).toMatchObject({ kind: "neverCommitted", offset: 2, count: 8, ageMs: 5 });
+});
+
+test.each<[Partial<GroupPosition>, number | undefined, object[]]>([
+  [{}, 2, []],
+  [{ isAssigned: false }, 9, []],
+  [{}, 1, [{ offset: 1, count: 1 }]],
+  [{}, 0, [{ offset: 0, count: 2 }]],
+  [{}, undefined, [{ offset: 0, count: 2 }]],
+  // The commits of an idle group are not read again.
+  [{ isAssigned: false, commitAgeMs: 60_000 }, 2, [{ offset: 0, count: 2 }]],
+])("with %j and the offset %j after retention, %j is lost", async (fields, later, lost) => {
+  const { problems } = await examine({ offset: 0, ...fields }, 5, later);
+  expect(problems?.filter(({ kind }) => kind === "deleted")).toMatchObject(lost);
 });
 
 test.each<[Partial<GroupPosition>, number | null, boolean]>([

@@ -1,10 +1,9 @@
 import type { GroupSummaries } from "@sordini/client";
 import {
   compareProblems,
-  type GroupProblem,
+  isCaughtUp,
   isLagPartial,
   needsAttention,
-  stalledFromMs,
 } from "@sordini/model/group-progress";
 
 const stuckGroupsMax = 10;
@@ -14,12 +13,12 @@ const laggingGroupsMax = 5;
 export function rankGroups({ groups, complete, warnings }: GroupSummaries) {
   const stuck = groups
     .flatMap(({ group, problems }) => {
-      const problem = problems.find(belongsOnOverview);
+      const problem = problems.find(needsAttention);
       return problem === undefined ? [] : [{ group, problem }];
     })
     .sort((a, b) => compareProblems(a.problem, b.problem));
   const worst = groups
-    .filter(({ lag }) => lag !== null && lag > 0)
+    .filter((each) => each.lag !== null && !isCaughtUp(each))
     .sort(
       (a, b) =>
         Number(a.members === 0) - Number(b.members === 0) ||
@@ -36,11 +35,4 @@ export function rankGroups({ groups, complete, warnings }: GroupSummaries) {
     hasUncounted: groups.some(({ problems }) => isLagPartial(problems)),
     warnings,
   };
-}
-
-/** Every new group is without a commit for a few seconds. */
-function belongsOnOverview(problem: GroupProblem): boolean {
-  const { kind, ageMs } = problem;
-  if (kind === "neverCommitted" && ageMs !== null && ageMs < stalledFromMs) return false;
-  return needsAttention(problem);
 }

@@ -149,6 +149,23 @@ describeConsole("groups that are stuck", {}, (fixture) => {
       .toContain("the blocking record");
   });
 
+  test("a group that has only a marker and an aborted record left has caught up", async () => {
+    await createTopic(fixture, "refunds", [1]);
+    await using producer = fixture.client.producer({ transactionalId: "refunder" });
+    const transaction = await producer.transaction();
+    await transaction.send("refunds", { value: "aborted" });
+    await transaction.abort();
+    await commit(fixture, "done", { topic: "refunds", offset: 1 });
+    const page = await fixture.open("/ui/groups");
+    await page.getByRole("row", { name: /done Empty 0 2 .*Caught up/ }).waitFor();
+    await page.getByRole("link", { name: "done" }).click();
+    await page.locator(".stats").getByText("Only markers or aborted records").waitFor();
+    await page.locator(".stats").getByText("Caught up").waitFor();
+    await page.getByRole("row", { name: /refunds .*Caught up/ }).waitFor();
+    await page.setViewportSize(phone);
+    await screenshot(page, "group-only-markers");
+  });
+
   test("a list that is incomplete does not claim that there are no groups", async () => {
     const page = await fixture.open("/ui/topics");
     const json: GroupSummaries = {

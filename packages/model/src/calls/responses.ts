@@ -12,6 +12,8 @@ export type BacklogResult =
       readonly recordOffset?: Offset;
       /** True if an open transaction hides that record from consumers of committed records. */
       readonly isBehindTransaction?: boolean;
+      /** True if offsets are left, but only those of markers and aborted or compacted records. */
+      readonly hasNoRecords?: boolean;
     };
 
 /** Each part can fail on its own. */

@@ -1,4 +1,9 @@
-import { firstRemaining, needsAttention } from "@sordini/model/group-progress";
+import {
+  firstRemaining,
+  hasOnlyMarkers,
+  isLagPartial,
+  needsAttention,
+} from "@sordini/model/group-progress";
 import { Eraser, History, Trash2 } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { isSordini } from "../../client/features.ts";
@@ -121,8 +126,10 @@ function Summary({ group }: { group: Group }) {
   const hour = useLastHour({ of: "lag", group: group.group });
   const readings = readingsOf(hour, { group: group.group, lag: isComplete ? lag : null });
   const [commitAgeMs] = partitions.flatMap((each) => each.commitAgeMs ?? []).sort((a, b) => a - b);
+  const hasNoRecords = hasOnlyMarkers(partitions.filter(({ offset }) => offset !== null));
   const trend = trendOf(readings, {
     lagMs: timeLag(partitions),
+    hasNoRecords,
     problems,
     isRead: members.length > 0,
   });
@@ -137,7 +144,11 @@ function Summary({ group }: { group: Group }) {
         <Stat
           label="Lag"
           value={isComplete ? <Lag lag={lag} problems={problems} /> : <Unknown />}
-          detail="Unread records"
+          detail={
+            hasNoRecords && !isLagPartial(problems)
+              ? "Only markers or aborted records"
+              : "Unread records"
+          }
         />
         {isSordini() && (
           <Stat
@@ -164,6 +175,7 @@ function Partitions({ group: { partitions, problems } }: { group: Group }) {
     const ofRow = problemsIn.get(partitionName(row)) ?? [];
     return {
       lagMs: row.lagMs,
+      hasNoRecords: row.hasNoRecords,
       problems: ofRow,
       isChecked: row.error === null,
       isRead: row.memberId !== null,

@@ -62,8 +62,14 @@ function stateCell(row: GroupSummary) {
   return <StateBadge state={row.state} isWell={row.isChecked} />;
 }
 
-function progressOf({ lagMs, problems, members, isChecked }: GroupSummary) {
-  return { lagMs, problems, isChecked, isRead: members === null ? null : members > 0 };
+function progressOf({ lagMs, hasNoRecords, problems, members, isChecked }: GroupSummary) {
+  return {
+    lagMs,
+    hasNoRecords,
+    problems,
+    isChecked,
+    isRead: members === null ? null : members > 0,
+  };
 }
 
 function isStableButBehind(group: GroupSummary): boolean {

@@ -2,6 +2,7 @@ import type { LagSummary } from "@sordini/client";
 import {
   type GroupProblem,
   hasStoodStill,
+  isCaughtUp,
   isLagPartial,
   type LagReading,
   needsAttention,
@@ -22,6 +23,7 @@ export function isFarBehind({ lag, lagMs }: LagSummary): boolean {
 /** What the SDK reports about a group or one of its partitions. */
 export interface Progress {
   readonly lagMs: number | null;
+  readonly hasNoRecords?: boolean | undefined;
   readonly problems: readonly GroupProblem[];
   /** Whether a member reads the records. Null if that is unknown. */
   readonly isRead: boolean | null;
@@ -35,10 +37,10 @@ const readingsMax = 12;
  * it counts as a trend only if the later readings all lie on one side of the earlier ones.
  */
 export function trendOf(readings: readonly LagReading[], progress: Progress): Trend {
-  const { lagMs, problems, isRead } = progress;
+  const { lagMs, hasNoRecords = false, problems, isRead } = progress;
   const latestLag = readings.at(-1)?.lag ?? null;
   if (problems.some(({ kind }) => kind === "stalled")) return { kind: "stalled" };
-  if (latestLag === 0) {
+  if (isCaughtUp({ lag: latestLag, hasNoRecords })) {
     const isUncertain = isLagPartial(problems) || problems.some(needsAttention);
     return { kind: isUncertain ? "unknown" : "caughtUp" };
   }
