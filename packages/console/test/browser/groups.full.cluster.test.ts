@@ -162,6 +162,8 @@ describeConsole("groups that are stuck", {}, (fixture) => {
     await page.locator(".stats").getByText("Only markers or aborted records").waitFor();
     await page.locator(".stats").getByText("Caught up").waitFor();
     await page.getByRole("row", { name: /refunds .*Caught up/ }).waitFor();
+    await page.getByText("Unread offsets").first().waitFor();
+    expect(await page.getByText("Unread records").count()).toBe(0);
     await page.setViewportSize(phone);
     await screenshot(page, "group-only-markers");
   });

@@ -164,7 +164,7 @@ function Summary({ group }: { group: Group }) {
           detail={`${type} protocol${assignor ? ` (${assignor})` : ""}`}
         />
       </Stats>
-      <LagChart group={group.group} hour={hour} />
+      <LagChart group={group.group} hour={hour} hasNoRecords={hasNoRecords} />
     </>
   );
 }

@@ -42,8 +42,10 @@ export function readingsOf(
 }
 
 /** Shows the last hour of a group's lag. */
-export function LagChart({ group, hour }: { group: string; hour: LastHour }) {
-  const series = [{ label: "Unread records", values: hour.valuesOf(group) }];
+export function LagChart(props: { group: string; hour: LastHour; hasNoRecords?: boolean }) {
+  const { group, hour, hasNoRecords } = props;
+  const label = hasNoRecords ? "Unread offsets" : "Unread records";
+  const series = [{ label, values: hour.valuesOf(group) }];
   return (
     <Card title="Lag over time">
       <QueryView query={hour.query}>
