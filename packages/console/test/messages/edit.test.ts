@@ -212,12 +212,16 @@ describe("an edited Protobuf value", () => {
     });
   });
 
-  test("keeps the unknown fields of items that move, or that precede a new one", () => {
+  test("keeps the unknown fields of items that move, or that surround a new one", () => {
     const [a, b] = ["1a05 0a0161 7801", "1a05 0a0162 7802"];
     const edit = (before: string, change: [string, string]) =>
       replaceInValue(writeFrame(1, hex(`0202 ${before}`)), change);
     expect(edit(a + b, ['"a"},{"name":"b"', '"b"},{"name":"a"'])).toMatchObject({
       value: writeFrame(1, hex(`0202 ${b} ${a}`)),
+      losses: [],
+    });
+    expect(edit(a + b, ['[{"name":"a"', '[{"name":"b"},{"name":"a"'])).toMatchObject({
+      value: writeFrame(1, hex(`0202 1a03 0a0162 ${a} ${b}`)),
       losses: [],
     });
     const twins = `${a} 1a05 0a0161 7802`;

@@ -89,14 +89,10 @@ function mergeField(layout: Layout | null, field: Versions<Occurrence[]>): Merge
   const texts = edited.map((each) => textOf([each]));
   const places = olds.length === edited.length ? olds : [];
   // Items that look alike may differ in their unknown fields, so their places come first.
-  const stays = (index: number) => places[index]?.text === texts[index];
-  const byText = Map.groupBy(
-    olds.filter((_, index) => !places[index] || !stays(index)).reverse(),
-    ({ text }) => text,
-  );
-  const unchanged = texts.map((text, index) =>
-    stays(index) ? places[index] : byText.get(text)?.pop(),
-  );
+  const staying = findStaying(olds, texts);
+  const moved = [...new Set(olds).difference(new Set(staying))];
+  const byText = Map.groupBy(moved.reverse(), ({ text }) => text);
+  const unchanged = texts.map((text, index) => staying[index] ?? byText.get(text)?.pop());
   const used = new Set(unchanged);
   const isPlain = (old: (typeof olds)[number]) => old.original.bytes.equals(old.baseline.bytes);
   let [isExact, hasNew] = [true, false];
@@ -120,6 +116,24 @@ function mergeField(layout: Layout | null, field: Versions<Occurrence[]>): Merge
   if (hasNew && !removed.every(isPlain)) isExact = false;
   if (olds.some((old) => unsure.has(old.text) && !isPlain(old))) isExact = false;
   return { result, isExact };
+}
+
+/** Returns the old item at each unchanged place. If the length changes, those are at the ends. */
+function findStaying<Old extends { readonly text: string }>(
+  olds: readonly Old[],
+  texts: readonly string[],
+): (Old | undefined)[] {
+  const staying = texts.map((text, index) =>
+    olds[index]?.text === text ? olds[index] : undefined,
+  );
+  if (olds.length === texts.length) return staying;
+  const prefix = [...staying, undefined].indexOf(undefined);
+  staying.fill(undefined, prefix);
+  const suffixMax = Math.min(olds.length, texts.length) - prefix;
+  for (let back = 1; back <= suffixMax && olds.at(-back)?.text === texts.at(-back); back++) {
+    staying[texts.length - back] = olds.at(-back);
+  }
+  return staying;
 }
 
 function mergeItem(layout: Layout, item: Versions<Occurrence>): Merged<Uint8Array> {
