@@ -1,4 +1,4 @@
-import { Client, planRedrive, redrive } from "@sordini/client";
+import { type Admin, Client, planRedrive, redrive } from "@sordini/client";
 import { writeFrame } from "@sordini/schemas/wire";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -35,6 +35,18 @@ const viewOf = (topic: string): View => ({
   isolation: "read_committed",
   decoders: automatic,
 });
+
+/** Returns a context in which some of the calls that read a topic are replaced. */
+function contextWith(replaced: Partial<Admin>) {
+  const admin = client.admin();
+  const reads = {
+    describeTopics: admin.describeTopics.bind(admin),
+    listOffsets: admin.listOffsets.bind(admin),
+    readBatches: admin.readBatches.bind(admin),
+    ...replaced,
+  };
+  return { ...context(), client: { admin: () => reads } as unknown as Client };
+}
 
 /** Creates a topic whose record `n` has the key `kN`, the value `n` and the time 1000 + n. */
 async function fill(topic: string, { partitions, count }: { partitions: number; count: number }) {
@@ -176,16 +188,34 @@ test("a record is not read from a topic that is recreated after its id was check
     await fill("swapped", { partitions: 1, count: 1 });
     return admin.readBatches(...parameters);
   };
-  const slow = {
-    describeTopics: admin.describeTopics.bind(admin),
-    listOffsets: admin.listOffsets.bind(admin),
-    readBatches,
-  };
-  const record = readRecord(
-    { ...context(), client: { admin: () => slow } as unknown as Client },
-    { ...viewOf("swapped"), partition: 0, offset: 0, rendering: "raw" },
-  );
+  const address = { ...viewOf("swapped"), partition: 0, offset: 0 };
+  const record = readRecord(contextWith({ readBatches }), { ...address, rendering: "raw" });
   await expect(record).rejects.toThrow("deleted and created again");
+});
+
+test("a page names a leader that stays silent, and shows the other partitions", async () => {
+  const assignments = [1, 2].map((nodeId, partition) => ({ partition, replicas: [nodeId] }));
+  const admin = client.admin();
+  await admin.createTopics([{ name: "silent", assignments }]);
+  await using producer = client.producer();
+  await producer.send("silent", { partition: 0, value: "online" });
+  // Without a quorum, a dead broker remains the leader of its partitions.
+  const listOffsets: Admin["listOffsets"] = (partitions, ...others) =>
+    partitions.some((each) => typeof each !== "string" && each.partition === 1)
+      ? Promise.withResolvers<never>().promise
+      : admin.listOffsets(partitions, ...others);
+  const updates = await Array.fromAsync(
+    readPage(contextWith({ listOffsets }), {
+      view: viewOf("silent"),
+      start: { at: "newest" },
+      limit: 10,
+      rendering: "preview",
+      timeLimitMs: Infinity,
+    }),
+  );
+  expect(updates.flatMap(({ rows }) => rows)).toMatchObject([{ value: { text: "online" } }]);
+  const reason = "Broker 2 does not respond.";
+  expect(updates.at(-1)?.unavailable).toEqual([{ partition: 1, reason }]);
 });
 
 test("a tail shows all of a slow topic, and counts what it skips of a fast one", async () => {

@@ -8,6 +8,8 @@ export const columnsMax = 200;
 export const scanMsMax = 10_000;
 /** The shortest time between two events of a page, apart from the first rows and the last event. */
 export const progressIntervalMs = 200;
+/** How long a page waits for the offsets from other leaders once one leader has responded. */
+export const pageLeaderMs = 5_000;
 export const exportRowsMax = 100_000;
 
 /** The partitions that one step of a scan reads. */

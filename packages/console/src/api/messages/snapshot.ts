@@ -1,5 +1,7 @@
+import { setTimeout as delay } from "node:timers/promises";
 import type { Admin, Isolation } from "@sordini/client";
 import { EndpointError } from "../failures.ts";
+import { pageLeaderMs } from "./limits.ts";
 import type { UnavailablePartition } from "./model.ts";
 
 /** The partitions that the user has selected. */
@@ -39,11 +41,18 @@ export type LeaderWait = (
   lookUp: () => Promise<Measured[]>,
 ) => Promise<Measured[] | null>;
 
+/** Without a quorum, a dead broker stays the leader, and must not hide the other partitions. */
+function waitAfterFirstResponse(): LeaderWait {
+  const first = Promise.withResolvers<void>();
+  const timeout = first.promise.then(() => delay(pageLeaderMs, null, { ref: false }));
+  return (_, lookUp) => Promise.race([lookUp().finally(first.resolve), timeout]);
+}
+
 /** Looks up the bounds of the selected partitions. It does not wait for those without a leader. */
 export async function takeSnapshot(
   admin: Admin,
   selection: Selection,
-  wait: LeaderWait = (_, lookUp) => lookUp(),
+  wait: LeaderWait = waitAfterFirstResponse(),
 ): Promise<Snapshot> {
   const { topic } = selection;
   const [described] = await admin.describeTopics([topic]);
