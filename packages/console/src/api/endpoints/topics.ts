@@ -5,6 +5,7 @@ import { readConfigs, setConfig, toConfigValue } from "../configs.ts";
 import { change, query } from "../endpoint.ts";
 import { EndpointError, throwIfAllFailed } from "../failures.ts";
 import { wholeNumber } from "../inputs.ts";
+import { readTopicId, refuseRecreated } from "../topics/identity.ts";
 import { describePartitions, readOffsets, readSizes } from "../topics/partitions.ts";
 import {
   deleteRecords,
@@ -15,8 +16,13 @@ import {
 
 const ofTopic = v.object({ topic: v.string() });
 
-/** `acceptsRisks` is true if the preview has shown risks, and is what `--yes` is in the CLI. */
-const confirmed = v.object({ topic: v.string(), acceptsRisks: v.optional(v.boolean(), false) });
+const confirmed = v.object({
+  topic: v.string(),
+  /** The id that the topic had when the dialog opened. */
+  topicId: v.string(),
+  /** True if the preview has shown risks. It is what `--yes` is in the CLI. */
+  acceptsRisks: v.optional(v.boolean(), false),
+});
 
 const newTopic = v.object({
   name: v.string(),
@@ -48,6 +54,8 @@ export const topicEndpoints = {
       return { nodeId, counters: { startTimeMs, uptimeMs, topics } };
     });
   }),
+
+  "topics.id": query(ofTopic, ({ topic }, { admin }) => readTopicId(admin, topic)),
 
   "topics.partitions": query(ofTopic, ({ topic }, { admin }) => describePartitions(admin, topic)),
 
@@ -97,8 +105,9 @@ export const topicEndpoints = {
 
   "topics.addPartitions": change(
     v.object({ ...confirmed.entries, count: wholeNumber }),
-    async ({ topic, count, acceptsRisks }, { admin, client }) => {
+    async ({ topic, topicId, count, acceptsRisks }, { admin, client }) => {
       if (!acceptsRisks) refuseRisks((await checkAddedPartitions(client, topic)).risks);
+      await refuseRecreated(admin, topic, topicId);
       await admin.createPartitions([{ name: topic, count }]);
     },
   ),
@@ -117,10 +126,14 @@ export const topicEndpoints = {
 
   "topics.deleteRecords": change(deletionPlan, (plan, { admin }) => deleteRecords(admin, plan)),
 
-  "topics.delete": change(confirmed, async ({ topic, acceptsRisks }, { admin, client }) => {
-    if (!acceptsRisks) refuseRisks(await checkDeletedTopics(client, [topic]));
-    await admin.deleteTopics([topic]);
-  }),
+  "topics.delete": change(
+    confirmed,
+    async ({ topic, topicId, acceptsRisks }, { admin, client }) => {
+      if (!acceptsRisks) refuseRisks(await checkDeletedTopics(client, [topic]));
+      await refuseRecreated(admin, topic, topicId);
+      await admin.deleteTopics([topic]);
+    },
+  ),
 };
 
 /** Stops a change whose risks have arisen since its preview. The dialog then shows them. */

@@ -1,9 +1,10 @@
 // A deletion is planned once, and then carried out as the user has confirmed it.
 
-import type { Admin, ListedOffset, TopicDescription } from "@sordini/client";
+import type { Admin, ListedOffset } from "@sordini/client";
 import * as v from "valibot";
 import { EndpointError } from "../failures.ts";
 import { position, selection, toSources, wholeNumber } from "../inputs.ts";
+import { readTopicId, refuseRecreated } from "./identity.ts";
 
 export const recordDeletion = v.object({ ...selection.entries, before: position });
 
@@ -22,7 +23,7 @@ export async function planDeletion(
 ) {
   const { topic } = selected;
   // The id comes first, so that the plan cannot be applied to a later topic of the same name.
-  const [{ topicId }] = (await admin.describeTopics([topic])) as [TopicDescription];
+  const topicId = await readTopicId(admin, topic);
   // The end offsets come next, so that a record that arrives during the lookup of a time is kept.
   const ends = await admin.listOffsets(toSources(selected), "latest");
   const isLookup = typeof before !== "number" && before !== "latest";
@@ -42,6 +43,7 @@ export async function planDeletion(
 
 /** Returns what it has deleted. If only some partitions fail, the error says so. */
 export async function deleteRecords(admin: Admin, confirmed: DeletionPlan) {
+  await refuseRecreated(admin, confirmed.topic, confirmed.topicId);
   const remaining = await narrow(admin, confirmed);
   const { topic, topicId, partitions } = remaining.plan;
   await admin.deleteRecords(partitions.map((each) => ({ topic, topicId, ...each })));

@@ -46,7 +46,10 @@ export function DeleteOffsetsDialog({ group, onClose }: Props) {
           : `The group loses its position in ${formatCount(committed.length, "partition")}. Its ` +
             "consumers then start where their own settings say, so they may skip or repeat records."
       }
-      success={(deleted) => `Deleted ${formatCount(deleted.length, "offset")}.`}
+      success={(deleted) => {
+        if (deleted.length === 0) return { unchanged: "The offsets were already deleted." };
+        return `Deleted ${formatCount(deleted.length, "offset")}.`;
+      }}
       onClose={onClose}
     >
       <ActiveNotice

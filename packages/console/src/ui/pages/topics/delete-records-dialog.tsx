@@ -16,6 +16,7 @@ import {
   partitionsError,
   positionArgument,
 } from "../../text/offsets.ts";
+import { useFirstTopicId } from "./first-topic-id.ts";
 
 const kinds = [
   { value: "latest", label: "All" },
@@ -35,12 +36,15 @@ export function DeleteRecordsDialog({ topic, onClose }: { topic: string; onClose
     before === null || !partitions || lacksPartition ? null : { topic, partitions, before };
   const preview = useQuery("topics.previewDeleteRecords", input);
   const planned = preview.error === null ? preview.data : undefined;
+  // The preview is refreshed, but the user has typed the name of the topic that existed before.
+  const { topicId, idError } = useFirstTopicId(topic);
+  const isReady = planned !== undefined && planned.offsetCount > 0 && topicId !== undefined;
   return (
     <ChangeDialog
       title="Delete records"
       action="Delete records"
       endpoint="topics.deleteRecords"
-      input={planned && planned.offsetCount > 0 ? planned.plan : null}
+      input={isReady ? { ...planned.plan, topicId } : null}
       command={cli("topic delete-records", [topic], {
         before: before === null ? "POSITION" : positionArgument(before),
         partition: partitions,
@@ -82,7 +86,7 @@ export function DeleteRecordsDialog({ topic, onClose }: { topic: string; onClose
           onChange={setPartitionsText}
         />
       </FieldRow>
-      <ErrorNotice error={preview.error} />
+      <ErrorNotice error={preview.error ?? idError} />
     </ChangeDialog>
   );
 }

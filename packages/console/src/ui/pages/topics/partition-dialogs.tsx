@@ -4,6 +4,7 @@ import { ChangeDialog, ErrorNotice, Notice, TextField } from "../../components/i
 import { cli } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
 import { parseInteger } from "../../text/offsets.ts";
+import { useFirstTopicId } from "./first-topic-id.ts";
 
 interface Props {
   readonly topic: string;
@@ -18,15 +19,15 @@ export function AddPartitionsDialog({ topic, current, onClose }: Props) {
   // A refresh could add or remove the confirmation while the user is typing.
   const preview = useQuery("apps.previewAddPartitions", { topic }, { refreshMs: null });
   const { risks = [], warnings = [] } = preview.data ?? {};
+  const { topicId, idError } = useFirstTopicId(topic);
   const yes = risks.length > 0;
+  const isReady = count > current && preview.data !== undefined && topicId !== undefined;
   return (
     <ChangeDialog
       title="Add partitions"
       action="Add partitions"
       endpoint="topics.addPartitions"
-      input={
-        count > current && preview.data !== undefined ? { topic, count, acceptsRisks: yes } : null
-      }
+      input={isReady ? { topic, topicId, count, acceptsRisks: yes } : null}
       command={cli("topic alter", [topic], { partitions: text || "COUNT", yes })}
       confirmName={yes ? topic : undefined}
       warning={
@@ -44,7 +45,7 @@ export function AddPartitionsDialog({ topic, current, onClose }: Props) {
         value={text}
         onChange={setText}
       />
-      <ErrorNotice error={preview.error} />
+      <ErrorNotice error={preview.error ?? idError} />
       {[...risks, ...warnings].map((sentence) => (
         <Notice key={sentence} tone="warning">
           {sentence}

@@ -8,6 +8,7 @@ import { link } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
 import { cli } from "../../text/cli.ts";
 import { DeleteRecordsDialog } from "./delete-records-dialog.tsx";
+import { useFirstTopicId } from "./first-topic-id.ts";
 
 /** Adds the actions that concern the whole topic to its layout. */
 export function TopicPage({ topic, children }: { topic: string; children: ComponentChildren }) {
@@ -34,13 +35,15 @@ export function TopicPage({ topic, children }: { topic: string; children: Compon
 
 function DeleteTopicDialog({ topic, onClose }: { topic: string; onClose: () => void }) {
   const preview = useQuery("apps.previewDeleteTopic", { topic }, { refreshMs: null });
+  const { topicId, idError } = useFirstTopicId(topic);
   const risks = preview.data ?? [];
+  const isReady = preview.data !== undefined && topicId !== undefined;
   return (
     <ChangeDialog
       title="Delete the topic"
       action="Delete topic"
       endpoint="topics.delete"
-      input={preview.data === undefined ? null : { topic, acceptsRisks: risks.length > 0 }}
+      input={isReady ? { topic, topicId, acceptsRisks: risks.length > 0 } : null}
       command={cli("topic delete", [topic], { yes: risks.length > 0 })}
       warning="This deletes the topic with all of its records, and cannot be undone."
       confirmName={topic}
@@ -48,7 +51,7 @@ function DeleteTopicDialog({ topic, onClose }: { topic: string; onClose: () => v
       onDone={() => navigate(link("topics"))}
       onClose={onClose}
     >
-      <ErrorNotice error={preview.error} />
+      <ErrorNotice error={preview.error ?? idError} />
       {risks.map((sentence) => (
         <Notice key={sentence} tone="warning">
           {sentence}
