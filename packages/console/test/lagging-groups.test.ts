@@ -36,3 +36,15 @@ test("a group that has only transaction markers left is not behind", () => {
 test("the number of groups is unknown if the list is incomplete", () => {
   expect(rankGroups({ groups: [], complete: false, warnings: ["x"] }).groups).toBeNull();
 });
+
+test("a group that could not be checked is named, unless it is listed as stuck", () => {
+  const groups = [
+    summary("well", {}),
+    summary("unknown", { lagMs: null, isChecked: false }),
+    { ...withProblem("stalled", "stalled", 70_000), isChecked: false },
+  ];
+  expect(rankGroups({ groups, complete: true, warnings: [] })).toMatchObject({
+    unchecked: ["unknown"],
+    uncheckedCount: 1,
+  });
+});

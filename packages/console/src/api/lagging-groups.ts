@@ -8,6 +8,7 @@ import {
 
 const stuckGroupsMax = 10;
 const laggingGroupsMax = 5;
+const uncheckedGroupsMax = 5;
 
 /** Chooses the groups for the overview. The stuck ones have their own list, which comes first. */
 export function rankGroups({ groups, complete, warnings }: GroupSummaries) {
@@ -17,6 +18,9 @@ export function rankGroups({ groups, complete, warnings }: GroupSummaries) {
       return problem === undefined ? [] : [{ group, problem }];
     })
     .sort((a, b) => compareProblems(a.problem, b.problem));
+  const unchecked = groups
+    .filter(({ isChecked, problems }) => !isChecked && !problems.some(belongsOnOverview))
+    .map(({ group }) => group);
   const worst = groups
     .filter((each) => each.lag !== null && !isCaughtUp(each))
     .sort(
@@ -30,6 +34,9 @@ export function rankGroups({ groups, complete, warnings }: GroupSummaries) {
     groups: complete ? groups.length : null,
     stuck: stuck.slice(0, stuckGroupsMax),
     stuckCount: stuck.length,
+    /** The other groups that may be stuck, because an offset or an age is unknown. */
+    unchecked: unchecked.slice(0, uncheckedGroupsMax),
+    uncheckedCount: unchecked.length,
     worst: worst.slice(0, laggingGroupsMax),
     /** Whether a group has records in a partition without a commit, which its lag leaves out. */
     hasUncounted: groups.some(({ problems }) => isLagPartial(problems)),

@@ -13,7 +13,7 @@ import { link } from "../../routing/links.ts";
 import { cli, withInput } from "../../text/cli.ts";
 import { formatNumber, unknownValue } from "../../text/format.ts";
 import { Health } from "./health.tsx";
-import { StuckGroups } from "./stuck-groups.tsx";
+import { StuckGroups, UncheckedGroups } from "./stuck-groups.tsx";
 import { Stuck } from "./stuck.tsx";
 import { Traffic } from "./traffic.tsx";
 import { Apps, Queues } from "./workloads.tsx";
@@ -33,6 +33,7 @@ export function OverviewPage() {
     <Page title="Overview">
       <Health />
       <StuckGroups query={lag} />
+      <UncheckedGroups query={lag} />
       <Stuck apps={apps} queues={queues} />
       <Stats>
         <Stat
