@@ -13,6 +13,9 @@ export interface RemoteCluster {
   readonly hasSchemaRegistry: boolean;
 }
 
+/** The content type of a stream, and of the response to a long change. */
+export const streamType = "application/x-ndjson";
+
 /** The longest time for which a healthy stream sends nothing. */
 export const keepAliveMs = 5000;
 

@@ -4,7 +4,7 @@ import { Hono } from "hono";
 import * as v from "valibot";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { callLimits } from "../src/api/calls.ts";
-import { change, type Endpoint, query, stream } from "../src/api/endpoint.ts";
+import { change, type Endpoint, longChange, query, stream } from "../src/api/endpoint.ts";
 import { type ApiEnv, createApi } from "../src/api/routes.ts";
 import { stallMs } from "../src/api/stream-body.ts";
 import { callDeadlineMs, keepAliveMs, type StreamLine } from "../src/protocol.ts";
@@ -143,6 +143,22 @@ describe("a query or a change", () => {
     await started.promise;
     await vi.advanceTimersByTimeAsync(callDeadlineMs);
     expect(await (await late).text()).toContain("may still be running on the node");
+  });
+
+  test.each([
+    ["result", () => 7, [{ kind: "item", item: 7 }, { kind: "end" }]],
+    [
+      "failure",
+      () => Promise.reject(new SordiniError("INVALID_RECORD", "No.")),
+      [{ kind: "failure", failure: { status: 400, code: "INVALID_RECORD", message: "No." } }],
+    ],
+  ])("a long change reports its %s after any time", async (_, finish, expected) => {
+    useFakeTimers();
+    const work = Promise.withResolvers<void>();
+    const lines = linesOf(await serve(longChange(noInput, () => work.promise.then(finish))).post());
+    await vi.advanceTimersByTimeAsync(10 * callDeadlineMs);
+    work.resolve();
+    expect((await lines).filter(({ kind }) => kind !== "keep-alive")).toEqual(expected);
   });
 
   test("a handler that ignores its abort still counts against its user's limit", async () => {

@@ -49,6 +49,8 @@ type Handler<Schema extends GenericSchema, Result> = (
 
 export interface CallEndpoint<Kind, Schema extends GenericSchema, Output> {
   readonly kind: Kind;
+  /** See `longChange`. */
+  readonly isLong?: boolean;
   readonly schema: Schema;
   handle(input: InferOutput<Schema>, context: CallContext): Output | Promise<Output>;
 }
@@ -89,6 +91,17 @@ export function change<Schema extends GenericSchema, Output>(
   handle: Handler<Schema, Output | Promise<Output>>,
 ): CallEndpoint<"change", Schema, Output> {
   return { kind: "change", schema, handle };
+}
+
+/**
+ * Defines a change whose duration grows with the data. It has no deadline, and its result is the
+ * only item of a stream, whose keep-alive lines keep the browser and any proxy waiting.
+ */
+export function longChange<Schema extends GenericSchema, Output>(
+  schema: Schema,
+  handle: Handler<Schema, Output | Promise<Output>>,
+): CallEndpoint<"change", Schema, Output> {
+  return { ...change(schema, handle), isLong: true };
 }
 
 /**

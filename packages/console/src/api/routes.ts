@@ -5,7 +5,7 @@ import { type Context, Hono } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import * as v from "valibot";
 import { acceptsGzip, securityHeaders } from "../headers.ts";
-import { apiPath, callDeadlineMs } from "../protocol.ts";
+import { apiPath, callDeadlineMs, streamType } from "../protocol.ts";
 import { type Call, Calls } from "./calls.ts";
 import type { CallContext, Endpoint, HttpUser } from "./endpoint.ts";
 import { EndpointError, failureOf } from "./failures.ts";
@@ -49,18 +49,18 @@ export function createApi(
     const user = http.get("user");
     const call = calls.start(user, endpoint.kind === "stream" ? "streams" : "requests");
     abortWhenBrowserLeaves(call, http.req.raw.signal);
-    if (endpoint.kind !== "stream") {
+    if (endpoint.kind !== "stream" && !endpoint.isLong) {
       const handle = () => endpoint.handle(input, call.context);
       return respond(http, await runCall(call, endpoint.kind, handle));
     }
     const body = streamBody({
       call,
       user,
-      open: () => endpoint.handle(input, call.context),
+      open: () => itemsOf(endpoint, input, call.context),
       describe: (error) => failureOf(error, name, log),
     });
     // The second header keeps nginx from buffering the stream.
-    const headers = { "Content-Type": "application/x-ndjson", "X-Accel-Buffering": "no" };
+    const headers = { "Content-Type": streamType, "X-Accel-Buffering": "no" };
     return new Response(body, { headers: { ...responseHeaders, ...headers } });
   });
   routes.all(`${apiPath}/*`, () => {
@@ -71,6 +71,13 @@ export function createApi(
     return Response.json(failure, { status: failure.status, headers: responseHeaders });
   });
   return { routes, close: () => calls.close() };
+}
+
+function itemsOf(endpoint: Endpoint, input: unknown, context: CallContext): AsyncIterable<unknown> {
+  if (endpoint.kind === "stream") return endpoint.handle(input, context);
+  return (async function* () {
+    yield (await endpoint.handle(input, context)) ?? null;
+  })();
 }
 
 function refuseLargeInput(): never {

@@ -1,6 +1,6 @@
 import type { QueueDescription } from "@sordini/client";
 import * as v from "valibot";
-import { change, query } from "../endpoint.ts";
+import { change, longChange, query } from "../endpoint.ts";
 import { describeDelivery } from "../queues/delivery.ts";
 import { planPurge, purge, purgePlan, purgeScope } from "../queues/purge.ts";
 
@@ -43,7 +43,7 @@ export const queueEndpoints = {
     },
   ),
 
-  "queues.retryAll": change(queueName, async (queue, { admin }) => {
+  "queues.retryAll": longChange(queueName, async (queue, { admin }) => {
     const delivery = await describeDelivery(admin, queue);
     return { count: await admin.retryAllJobs(queue), delivery };
   }),

@@ -1,7 +1,13 @@
 import { signal } from "@preact/signals";
 import type { EndpointInput, EndpointOutput } from "../../api/endpoint.ts";
 import type { Endpoints } from "../../api/endpoints/index.ts";
-import { apiPath, callDeadlineMs, keepAliveMs, type StreamLine } from "../../protocol.ts";
+import {
+  apiPath,
+  callDeadlineMs,
+  keepAliveMs,
+  type StreamLine,
+  streamType,
+} from "../../protocol.ts";
 import { ApiError, request, toApiError } from "./http.ts";
 import { loadSession } from "./session.ts";
 
@@ -20,7 +26,7 @@ export const disconnectedAtMs = signal<number | null>(null);
 
 export interface CallOptions {
   readonly signal?: AbortSignal;
-  /** After this time, the node counts as unreachable. Default: more than the node's deadline. */
+  /** After this silence, the node counts as unreachable. Default: more than its deadline. */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -30,12 +36,19 @@ export async function call<Name extends NameOf<"query" | "change">>(
   input: Input<Name>,
   { signal, timeoutMs = callDeadlineMs + 5000 }: CallOptions = {},
 ): Promise<Output<Name>> {
-  const timeout = AbortSignal.timeout(timeoutMs);
+  const silence = limitSilence(timeoutMs);
   try {
-    const response = await post(name, input, signal ? AbortSignal.any([signal, timeout]) : timeout);
-    return (await response.json()) as Output<Name>;
+    const signals = signal ? [signal, silence.signal] : [silence.signal];
+    const response = await post(name, input, AbortSignal.any(signals));
+    if (response.headers.get("Content-Type") !== streamType)
+      return (await response.json()) as Output<Name>;
+    let output: unknown;
+    for await (const item of itemsOf(response, silence.restart)) output = item;
+    return output as Output<Name>;
   } catch (error) {
     throw signal?.aborted ? toApiError(error) : noteFailure(error);
+  } finally {
+    silence.close();
   }
 }
 
@@ -45,30 +58,46 @@ export async function* readStream<Name extends StreamName>(
   input: Input<Name>,
   { signal, onOpen }: { readonly signal: AbortSignal; readonly onOpen?: () => void },
 ): AsyncGenerator<Output<Name>> {
-  const connection = new AbortController();
-  let silence: ReturnType<typeof setTimeout> | undefined;
-  const expectData = () => {
-    clearTimeout(silence);
-    silence = setTimeout(() => connection.abort(), 3 * keepAliveMs);
-  };
+  const silence = limitSilence(3 * keepAliveMs);
   try {
-    expectData();
-    const response = await post(name, input, AbortSignal.any([signal, connection.signal]));
+    const response = await post(name, input, AbortSignal.any([signal, silence.signal]));
     onOpen?.();
-    for await (const text of linesOf(response, expectData)) {
+    for await (const item of itemsOf(response, silence.restart)) {
       signal.throwIfAborted();
-      const line = JSON.parse(text) as StreamLine;
-      if (line.kind === "end") return;
-      if (line.kind === "failure") throw new ApiError(line.failure);
-      if (line.kind === "item") yield line.item as Output<Name>;
+      yield item as Output<Name>;
     }
-    throw new Error("The stream was interrupted");
+    signal.throwIfAborted();
   } catch (error) {
     throw signal.aborted ? toApiError(error) : noteFailure(error);
   } finally {
-    clearTimeout(silence);
-    connection.abort();
+    silence.close();
   }
+}
+
+/** Its signal aborts when it is closed, or when it has not been restarted for `limitMs`. */
+function limitSilence(limitMs: number) {
+  const connection = new AbortController();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const close = () => {
+    clearTimeout(timer);
+    connection.abort();
+  };
+  const restart = () => {
+    clearTimeout(timer);
+    timer = setTimeout(close, limitMs);
+  };
+  restart();
+  return { signal: connection.signal, restart, close };
+}
+
+async function* itemsOf(response: Response, onData: () => void): AsyncGenerator {
+  for await (const text of linesOf(response, onData)) {
+    const line = JSON.parse(text) as StreamLine;
+    if (line.kind === "end") return;
+    if (line.kind === "failure") throw new ApiError(line.failure);
+    if (line.kind === "item") yield line.item;
+  }
+  throw new Error("The stream was interrupted");
 }
 
 async function post(name: string, input: unknown, signal: AbortSignal): Promise<Response> {

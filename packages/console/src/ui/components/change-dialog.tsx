@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChangeName, Input, Output } from "../client/calls.ts";
 import { runChange } from "../client/hooks.ts";
 import type { ApiError } from "../client/http.ts";
@@ -110,6 +110,9 @@ function useSubmission<Name extends ChangeName>(props: ChangeDialogProps<Name>) 
   const [error, setError] = useState<ApiError | null>(null);
   // Closing the dialog does not cancel a running change, so a toast then reports its result.
   const isClosed = useRef(false);
+  // The dialog also disappears with its page.
+  const isShown = useRef(true);
+  useEffect(() => () => void (isShown.current = false), []);
   const close = () => {
     isClosed.current = true;
     onClose();
@@ -120,7 +123,7 @@ function useSubmission<Name extends ChangeName>(props: ChangeDialogProps<Name>) 
     const result = await runChange(endpoint, input);
     setRunning(false);
     if ("error" in result) {
-      if (isClosed.current) toast(result.error.message, "danger");
+      if (isClosed.current || !isShown.current) toast(result.error.message, "danger");
       else setError(result.error);
       return;
     }
