@@ -29,13 +29,13 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
     explainFailure(`The payload is not a valid ${message.typeName}`, () =>
       printMessage(message, fromBinary(message, body), registry),
     );
-  const parse = (message: DescMessage, text: string) =>
+  const parse = (message: DescMessage, text: string, { isEdit = false } = {}) =>
     explainFailure(`The JSON is not a valid ${message.typeName}`, () =>
-      toBinary(message, parseMessage(message, text, registry)),
+      toBinary(message, parseMessage(message, text, { registry, isEdit })),
     );
   const throughJson = (message: DescMessage, body: Uint8Array) => {
     try {
-      return parse(message, print(message, body));
+      return parse(message, print(message, body), { isEdit: true });
     } catch (error) {
       // An edit may repair what can be read but not written, such as a missing required field.
       if (error instanceof SchemaError) return null;
@@ -49,7 +49,7 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
     },
     edit(payload, text) {
       const { message, body: original } = readIndexPath(schema, payload);
-      const edited = parse(message, text);
+      const edited = parse(message, text, { isEdit: true });
       const baseline = throughJson(message, original);
       const { result, isExact } =
         baseline === null

@@ -53,17 +53,26 @@ export function printMessage(type: DescMessage, message: Message, registry: Regi
   );
 }
 
+interface ParseOptions {
+  readonly registry: Registry;
+  /** A large integer in a Value is a string, except in an edit, which shows a stored double so. */
+  readonly isEdit: boolean;
+}
+
 /** Builds a message from JSON in the form that `printMessage` returns. Throws if it is invalid. */
-export function parseMessage(type: DescMessage, text: string, registry: Registry): Message {
-  const reviver = mayRound.test(text) ? keepDigits : undefined;
-  return buildMessage(type, JSON.parse(text, reviver) as JsonValue, registry);
+export function parseMessage(type: DescMessage, text: string, options: ParseOptions): Message {
+  const revive = (_key: string, value: unknown, context?: { source?: string }) =>
+    typeof value === "number" ? keepDigits(value, context?.source ?? "", options) : value;
+  const json = JSON.parse(text, mayRound.test(text) ? revive : undefined) as JsonValue;
+  return buildMessage(type, json, options.registry);
 }
 
 /** A number that a double would round to another integer stays text until its field is known. */
-function keepDigits(_key: string, value: unknown, context?: { source?: string }): unknown {
-  if (typeof value !== "number") return value;
-  const source = context?.source ?? "";
-  if (isDigits(source)) return Number.isSafeInteger(value) ? value : new JsonNumber(source);
+function keepDigits(value: number, source: string, { isEdit }: ParseOptions): unknown {
+  if (isDigits(source)) {
+    if (Number.isSafeInteger(value)) return value;
+    return isEdit ? new JsonNumber(source) : source;
+  }
   if (!Number.isInteger(value) || Math.abs(value) > 2 ** 64) return value;
   return integerOf(source) === BigInt(value) ? value : new JsonNumber(source);
 }

@@ -113,3 +113,9 @@ test.each(["9007199254740993.5", "4503599627370497.5", "1.00000000000000001", "1
     expect(JSON.parse(json)).toEqual({ b: Number(given), c: [Number(given)] });
   },
 );
+
+test("a new Value holds a large integer as a string, so that a key keeps its partition", () => {
+  const digits = "10000000000000000";
+  const payload = codecOf("google.protobuf.Value f = 6;").fromJson(`{"f":${digits}}`);
+  expect(payload).toEqual(Uint8Array.of(0x00, 0x32, 0x13, 0x1a, 0x11, ...Buffer.from(digits)));
+});
