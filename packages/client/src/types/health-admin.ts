@@ -54,7 +54,7 @@ export interface HealthFinding {
   readonly count: number;
   /** Up to five of them. Topics that the caller may not describe are never named. */
   readonly examples: readonly string[];
-  /** The brokers, topics, queues or apps that the examples name, if the finding tells. @beta */
+  /** The brokers, topics, queues or apps that the examples name, if they are known. @beta */
   readonly subjects?: readonly FindingSubject[];
 }
 
