@@ -5,8 +5,9 @@ import { eventEndpoints } from "../src/api/endpoints/events.ts";
 import { groupEndpoints } from "../src/api/endpoints/groups.ts";
 
 test("a reset passes a repeated topic to the SDK once", async () => {
-  const resetGroupOffsets = vi.fn();
-  const context = { admin: { resetGroupOffsets } } as unknown as CallContext;
+  const resetGroupOffsets = vi.fn().mockResolvedValue([]);
+  const describeTopics = vi.fn().mockResolvedValue([]);
+  const context = { admin: { resetGroupOffsets, describeTopics } } as unknown as CallContext;
   const topics = Array.from({ length: 1_000 }, () => ({ topic: "orders", partitions: [] }));
   await groupEndpoints["groups.previewReset"].handle({ group: "g", to: "latest", topics }, context);
   expect(resetGroupOffsets).toHaveBeenCalledWith(

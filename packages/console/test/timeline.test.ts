@@ -1,10 +1,9 @@
-import type { ClusterEvent } from "@sordini/client";
 import { expect, test } from "vitest";
-import type { EventUpdate } from "../src/api/endpoints/events.ts";
+import type { DetailedEvent, EventUpdate } from "../src/api/endpoints/events.ts";
 import { addUpdate, eventsMax } from "../src/ui/pages/cluster/timeline.ts";
 
 function updateAt(timesMs: readonly number[], fields: Partial<EventUpdate> = {}): EventUpdate {
-  const events = timesMs.map((timeMs) => ({ timeMs }) as ClusterEvent);
+  const events = timesMs.map((timeMs) => ({ timeMs }) as DetailedEvent);
   return { events, omittedCount: 0, cursor: [], unreachable: [], nodesWithGaps: [], ...fields };
 }
 

@@ -19,7 +19,7 @@ export function rankGroups({ groups, complete, warnings }: GroupSummaries) {
     })
     .sort((a, b) => compareProblems(a.problem, b.problem));
   const unchecked = groups
-    .filter(({ isChecked, problems }) => !isChecked && !problems.some(belongsOnOverview))
+    .filter(({ isChecked, problems }) => !isChecked && !problems.some(needsAttention))
     .map(({ group }) => group);
   const worst = groups
     .filter((each) => each.lag !== null && !isCaughtUp(each))

@@ -140,7 +140,7 @@ test("each of a broker's findings has a series, which follows the background che
   expect(counts()).toEqual([]);
   await finishRound();
   expect(counts()).toEqual(codes.map(() => 0));
-  const text = { message: "", advice: "", examples: [] };
+  const text = { message: "", advice: "", examples: [], subjects: [] };
   broker.findings = [
     { code: "voters-down", severity: "warning", scope: "cluster", count: 2, ...text },
   ];

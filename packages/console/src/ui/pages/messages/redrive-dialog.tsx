@@ -81,6 +81,7 @@ function Preview({ plan }: { plan: Output<"messages.planRedrive"> }) {
             .
           </p>
         ))}
+        {recipients.length > 0 && <p>Dead letters that arrive before you confirm go too.</p>}
       </Notice>
       {skipped > 0 && (
         <Notice tone="warning">
