@@ -245,7 +245,7 @@ test("the console's filters find what the SDK has sent, and it shows the record"
     const offset = /"offset":(\d+)/.exec(page)?.[1];
     if (offset === undefined) throw new Error(`${condition} matches no record`);
     const address = { ...source, partition: 0, offset: Number(offset), rendering: "whole" };
-    return parseDigits(JSON.parse(await callConsole("record", address)).value.text);
+    return parseDigits(JSON.parse(await callConsole("record", address)).record.value.text);
   }, produced);
   expect(outcomes.faults(validRows, shown)).toEqual([]);
 });
