@@ -8,8 +8,8 @@ class SordiniOuterHooks extends Object {}
 
 /**
  * Returns two modules that stop the handlers before every other shutdown hook, and close the client
- * after every other. Nest sorts hooks by their module's `distance`, so one module goes to each end.
- * Both have the same hooks, because the direction depends on the version of Nest.
+ * after every other. Nest sorts hooks by their module's `hooksPriority` and `distance`, so one
+ * module goes to each end. Both have the same hooks, because the direction depends on the version.
  */
 export function shutdownModules(clientToken: symbol): DynamicModule[] {
   const halfClosed = new WeakSet<Client>();
@@ -19,7 +19,9 @@ export function shutdownModules(clientToken: symbol): DynamicModule[] {
   ];
   return ends.map(({ module, distance }) => {
     const useFactory = (client: Client, modules: ModulesContainer) => {
-      for (const each of modules.values()) if (each.metatype === module) each.distance = distance;
+      for (const each of modules.values()) {
+        if (each.metatype === module) Object.assign(each, { distance, hooksPriority: distance });
+      }
       return {
         onModuleDestroy: () => stopHandlers(client, modules),
         onApplicationShutdown: async () => {
