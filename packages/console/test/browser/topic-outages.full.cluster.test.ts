@@ -27,7 +27,7 @@ describeConsole("the topic pages during an outage", { brokers: 3 }, (fixture) =>
 
     await fixture.cluster.node(2).kill();
     await page.getByText("Replication unknown").waitFor();
-    await list.getByText("there is no active controller").waitFor();
+    await list.getByText("out of date: there is no active controller").waitFor();
     expect(await row("whole")).not.toContain("Online");
     await screenshot(list, "outage-topics");
     await screenshot(page, "outage-partitions");
