@@ -44,8 +44,10 @@ describeConsole("an export while a broker is killed", { brokers: 3 }, (fixture) 
       };
     }`);
     const dialog = page.getByRole("dialog");
-    const [file] = await Promise.all([
+    // The result may be a toast, which disappears while the browser is still saving the file.
+    const [file, result] = await Promise.all([
       page.waitForEvent("download"),
+      page.getByText(/Exported [\d,]+ records/).innerText(),
       dialog.getByRole("button", { name: "Export" }).click(),
     ]);
     const lines = (await readFile(await file.path(), "utf8")).trimEnd().split("\n");
@@ -54,7 +56,7 @@ describeConsole("an export while a broker is killed", { brokers: 3 }, (fixture) 
       lines.filter((line) => line.startsWith(`{"partition":${partition},`)).length;
     const incomplete = [0, 1].filter((partition) => countOf(partition) < recordCount / 2);
     expect(outcomes).toContainEqual(incomplete);
-    await page.getByText(`Exported ${lines.length.toLocaleString("en")} records.`).waitFor();
+    expect(result).toContain(`Exported ${lines.length.toLocaleString("en")} records.`);
     const warning = dialog.getByText("Partition 0 could not be read completely");
     expect(await warning.count()).toBe(incomplete.length);
   });
