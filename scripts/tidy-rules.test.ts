@@ -461,3 +461,16 @@ test("only the platform package may name a system or its special files", () => {
     "packages/cli/src/a.ts:2: /dev: use @sordini/platform",
   ]);
 });
+
+test("a value in a command must be quoted by the helper", () => {
+  const source = [
+    "a(`Run \\`sordini group delete ` + `${group}\\` for ${other}.`);",
+    "a(`Add --profile ${name}`);",
+    'a(`Run ${cli("group delete", [group])} or sordini quorum add ${nodeId}. See ${page}`);',
+  ].join("\n");
+  const advice = "is part of a command; use cli() or cliFlags() of @sordini/base/commands";
+  check(text.commandsAreQuoted, { ...manifest("cli"), "packages/cli/src/a.ts": source }, [
+    `packages/cli/src/a.ts:1: group ${advice}`,
+    `packages/cli/src/a.ts:2: name ${advice}`,
+  ]);
+});

@@ -65,6 +65,7 @@ describe("text", () => {
   });
   test("users' text has one decoder", () => check(text.usersTextHasOneDecoder(repository)));
   test("text never becomes markup", () => check(text.textNeverBecomesMarkup(repository)));
+  test("values in commands are quoted", () => check(text.commandsAreQuoted(repository)));
   test("no object literal is spread", () => check(text.literalsAreNotSpread(repository)));
   test("concurrent tests stay apart", () => check(text.concurrentTestsStayApart(repository)));
   test("nothing is unfinished", () => check(text.nothingIsUnfinished(repository)));

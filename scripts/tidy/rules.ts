@@ -426,6 +426,21 @@ export const rawTextWords: readonly BannedWord[] = [
   },
 ];
 
+/**
+ * Matches a command up to the end of its clause, or a flag that takes a name or a path together
+ * with its value. "sordini node" starts a log message.
+ */
+export const commandText = new RegExp(
+  [
+    /\b(sordini(?! node )|kafka-[a-z-]+\.sh|kcat) ((?![.,;:)]\s)[^"`\n])*/.source,
+    /--(topic|group|profile|store|allow|skip|config|append|cursor|user|tls-\w+)[ =][^\s']+/.source,
+  ].join("|"),
+  "g",
+);
+
+/** Matches the code of a value that is quoted already, or is the number of a node. */
+export const safeInCommand = /^(cliFlags|shellQuote)\(|Flags$|\b(node|broker|observer|awaited)Id$/;
+
 /** These words are banned in the code of every file, including tests. */
 export const unfinishedCode: readonly BannedWord[] = [
   {

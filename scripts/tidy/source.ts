@@ -11,7 +11,19 @@ export interface Source {
   readonly comments: string;
   /** Every function that has a body: declarations, methods, accessors and arrow functions. */
   readonly functions: readonly FunctionSpan[];
+  /** Every template literal with a value, joined with the strings that `+` adds to it. */
+  readonly templates: readonly Template[];
 }
+
+export interface Template {
+  readonly line: number;
+  /** The literal text, with `valueMark` in place of each value. */
+  readonly text: string;
+  /** The code of each value. */
+  readonly values: readonly string[];
+}
+
+export const valueMark = "\uFFFC";
 
 export interface FunctionSpan {
   readonly line: number;
@@ -46,7 +58,13 @@ export function scan(text: string, { hasJsx } = { hasJsx: false }): Source {
   const comments = (file.comments ?? []) as Range[];
   const literals: Range[] = [];
   const functions: FunctionSpan[] = [];
-  visit(file.program as SyntaxNode, ({ type, start, end, loc, params, body }, { callee }) => {
+  const templates: Template[] = [];
+  visit(file.program as SyntaxNode, (node, parent) => {
+    const { type, start, end, loc, params, body } = node;
+    const { callee } = parent;
+    if ((type === "TemplateLiteral" || node.operator === "+") && parent.operator !== "+") {
+      templates.push(templateOf(node, text));
+    }
     if (quotedTypes.has(type)) literals.push({ start: start + 1, end: end - 1 });
     if (textTypes.has(type)) literals.push({ start, end });
     if (params === undefined || body === undefined) return;
@@ -58,7 +76,7 @@ export function scan(text: string, { hasJsx } = { hasJsx: false }): Source {
         callee !== undefined && /^describe(Console)?\b/.test(text.slice(callee.start, callee.end)),
     });
   });
-  return { ...separate(text, comments, literals), functions };
+  return { ...separate(text, comments, literals), functions, templates };
 }
 
 /** Separates a style sheet's rules from its comments. */
@@ -68,7 +86,7 @@ export function scanCss(text: string): Source {
     start: match.index,
     end: match.index + match[0].length,
   }));
-  return { ...separate(text, comments, []), functions: [] };
+  return { ...separate(text, comments, []), functions: [], templates: [] };
 }
 
 function separate(text: string, comments: readonly Range[], literals: readonly Range[]) {
@@ -92,6 +110,24 @@ interface SyntaxNode extends Range {
   readonly params?: readonly unknown[];
   readonly body?: unknown;
   readonly callee?: Range;
+  readonly operator?: string;
+  readonly left?: SyntaxNode;
+  readonly right?: SyntaxNode;
+  readonly value?: unknown;
+  readonly quasis?: readonly { readonly value: { readonly cooked: string | null } }[];
+  readonly expressions?: readonly Range[];
+}
+
+function templateOf(root: SyntaxNode, source: string): Template {
+  const values: string[] = [];
+  const flatten = (node: SyntaxNode): string => {
+    const { operator, left, right, quasis, expressions = [node] } = node;
+    if (operator === "+" && left && right) return flatten(left) + flatten(right);
+    if (node.type === "StringLiteral") return String(node.value);
+    values.push(...expressions.map(({ start, end }) => source.slice(start, end)));
+    return quasis?.map(({ value }) => value.cooked).join(valueMark) ?? valueMark;
+  };
+  return { line: root.loc.start.line, text: flatten(root), values };
 }
 
 function visit(parent: SyntaxNode, onNode: (node: SyntaxNode, parent: SyntaxNode) => void): void {

@@ -3,7 +3,7 @@
 import { matchesGlob } from "node:path";
 import type { Repository, SourceFile } from "./repository.ts";
 import * as rules from "./rules.ts";
-import { lineAt } from "./source.ts";
+import { lineAt, type Template, valueMark } from "./source.ts";
 
 const { limits } = rules;
 
@@ -175,4 +175,29 @@ export function testsAreRun(repository: Repository, projects: readonly TestProje
       }).length;
       return runs === 1 ? [] : [`${path}: run by ${runs} vitest projects, not by one`];
     });
+}
+
+/** Checks that no shipped code puts a value into a shell command without quoting it. */
+export function commandsAreQuoted({ packages }: Repository): string[] {
+  return packages
+    .filter(({ directory }) => directory.startsWith("packages/"))
+    .flatMap(({ files }) => files.filter(({ isTest }) => !isTest))
+    .flatMap(({ path, templates }) =>
+      templates.flatMap((template) =>
+        unquotedValuesIn(template).map(
+          (value) =>
+            `${path}:${template.line}: ${value} is part of a command; ` +
+            "use cli() or cliFlags() of @sordini/base/commands",
+        ),
+      ),
+    );
+}
+
+function unquotedValuesIn({ text, values }: Template): string[] {
+  return [...text.matchAll(rules.commandText)].flatMap(({ 0: command, index }) => {
+    const countIn = (part: string) => part.split(valueMark).length - 1;
+    const first = countIn(text.slice(0, index));
+    const own = values.slice(first, first + countIn(command));
+    return own.filter((value) => !rules.safeInCommand.test(value));
+  });
 }

@@ -1,10 +1,10 @@
 import { execFileSync } from "node:child_process";
+import { cli, shellQuote, withInput } from "@sordini/base/commands";
 import { supports } from "@sordini/platform";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { filterRows, sortRows } from "../src/ui/components/table-rows.ts";
 import { link, matchPath } from "../src/ui/routing/links.ts";
-import { cli, shellQuote, withInput } from "../src/ui/text/cli.ts";
 import * as format from "../src/ui/text/format.ts";
 import { parsePartitions } from "../src/ui/text/offsets.ts";
 
@@ -21,6 +21,8 @@ const hostileNames = [
     "\u001b[201~id\r'",
     "\u202eab",
     "é😀",
+    "$Default",
+    "a  b\u00a0c",
   ],
 ];
 
@@ -50,7 +52,7 @@ test.runIf(supports.posixShell)(
     const words = hostileNames.map(shellQuote).join(" ");
     const output = execFileSync("bash", ["-c", `printf '%s\\0' ${words}`], { encoding: "utf8" });
     expect(output.split("\0").slice(0, -1)).toEqual(hostileNames);
-    expect(words).not.toMatch(/\p{C}/u);
+    expect(words).not.toMatch(/\p{C}|\s{2}/u);
   },
 );
 
@@ -64,6 +66,9 @@ test("a name or value that starts with a dash does not become a flag", () => {
     "sordini topic create a --config x=1 --config 'y=2 3' --yes",
   );
   expect(cli("group delete", ["--all"], { by: -5 })).toBe("sordini group delete --by=-5 -- --all");
+  expect(cli("config set", [{ group: "-g" }, "a=$b"])).toBe("sordini config set --group=-g 'a=$b'");
+  expect(cli("config set", [{ group: "g" }, "-a"])).toBe("sordini config set --group g -- -a");
+  expect(cli("consume", ["a"], { p: 0, from: "-" })).toBe("sordini consume a -p 0 --from -");
   expect(withInput("%s", cli("produce", ["a"]))).toBe("printf '%s\\n' %s | sordini produce a");
 });
 

@@ -3,6 +3,7 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { abortable, counted } from "@sordini/base";
+import { cli } from "@sordini/base/commands";
 import type { ClientApi } from "@sordini/client";
 import { systemClock, systemRng, systemTimers } from "@sordini/platform/system";
 import { checkUserTopics } from "./admin/checks.ts";
@@ -145,7 +146,7 @@ async function runApp(
     await resetApp(client, app).catch((error: unknown) =>
       warn(
         `The run could not clean up. If any topics with the prefix "${app}" exist, ` +
-          `run \`sordini streams reset ${app}\`. ${String(error)}`,
+          `run \`${cli("streams reset", [app])}\`. ${String(error)}`,
       ),
     );
     await rm(stateDir, { recursive: true, force: true }).catch((error: unknown) =>

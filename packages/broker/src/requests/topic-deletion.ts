@@ -6,6 +6,7 @@ import {
   retryBackoffMs,
   sleep,
 } from "@sordini/base";
+import { cli } from "@sordini/base/commands";
 import {
   type DeleteTopics,
   type DeleteTopicsReply,
@@ -63,7 +64,7 @@ const noController = failure(
 );
 
 /** The mark of a restore closes the registry, and needs neither its leader nor its records. */
-const markCommand = `\`sordini config set --topic ${schemasTopic} ${restorePendingKey}=true\``;
+const markCommand = cli("config set", [{ topic: schemasTopic }, `${restorePendingKey}=true`]);
 
 /** A mirror and an unfinished restore may be deleted, because their source has the schemas. */
 async function checkSchemasDeletion(core: BrokerCore, timeoutMs: Millis): Promise<Failure | null> {
@@ -77,14 +78,14 @@ async function checkSchemasDeletion(core: BrokerCore, timeoutMs: Millis): Promis
       "POLICY_VIOLATION",
       `Cannot delete ${schemasTopic}, because it may have schemas that records need ` +
         `(${result.message}). Try again later. If its replicas are lost for good, first run ` +
-        `${markCommand}.`,
+        `\`${markCommand}\`.`,
     );
   }
   if (!result.hasAny) return null;
   // A registry with several partitions is read-only, so its subjects cannot be deleted.
   const advice =
     topic.partitions.size > 1
-      ? `Export them, and then run ${markCommand}.`
+      ? `Export them, and then run \`${markCommand}\`.`
       : "If no record needs them, first delete every subject with `sordini schema delete`.";
   return failure(
     "POLICY_VIOLATION",

@@ -1,7 +1,7 @@
+import { cli } from "@sordini/base/commands";
 import { operationsByType } from "@sordini/model/acls";
 import type { AclOperation } from "@sordini/client";
 import { oneLine } from "../errors.ts";
-import { shellWord } from "../output/shell-word.ts";
 import type { Resource } from "./options.ts";
 
 /** The fields of a line of the audit log that the suggestions use. */
@@ -15,10 +15,10 @@ interface MissingAccess extends Resource {
 }
 
 const optionNames: Readonly<Record<Resource["resourceType"], string>> = {
-  topic: "--topic",
-  group: "--group",
-  transactionalId: "--transactional-id",
-  cluster: "--cluster",
+  topic: "topic",
+  group: "group",
+  transactionalId: "transactional-id",
+  cluster: "cluster",
 };
 
 /** The audit log shortens longer names. */
@@ -113,12 +113,6 @@ function necessaryOperations(
 
 function commandFor(missing: MissingAccess, operations: readonly AclOperation[]): string {
   const { principal, resourceType, resourceName } = missing;
-  const name = resourceType === "cluster" ? [] : [shellWord(resourceName)];
-  return [
-    "sordini acl allow",
-    shellWord(principal),
-    optionNames[resourceType],
-    ...name,
-    ...operations.map((operation) => `--operation ${operation}`),
-  ].join(" ");
+  const resource = { [optionNames[resourceType]]: resourceType === "cluster" || resourceName };
+  return cli("acl allow", [principal], { ...resource, operation: operations });
 }

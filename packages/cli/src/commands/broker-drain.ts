@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { Command } from "commander";
 import type { Admin } from "@sordini/client";
 import { parseNodeId } from "../arguments/parsers.ts";
@@ -55,7 +56,7 @@ export function brokerDrain(context: Context): Command {
 
 function drainOf(admin: Admin, nodeId: number, options: Options): Work {
   const { wholeHost } = options;
-  const line = `sordini broker drain ${nodeId}${wholeHost === true ? " --whole-host" : ""}`;
+  const line = cli("broker drain", [nodeId], { "whole-host": wholeHost });
   const advice = `Follow it with \`${line}\`, or stop it with \`${line} --cancel\`.`;
   return {
     howToContinue: `The drain continues. ${advice}`,

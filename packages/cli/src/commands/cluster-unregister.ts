@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { Command } from "commander";
 import type { Admin, BrokerDescription, TopicPartition } from "@sordini/client";
 import { parseNodeId } from "../arguments/parsers.ts";
@@ -60,7 +61,7 @@ function leftBehind(broker: number, replicaCount: number): string {
     `sordini: warning: unregistering leaves ${counted(replicaCount, "replica")} assigned to ` +
     `broker ${broker}, until a broker with that id starts or you run ` +
     "`sordini cluster balance`. To move the replicas first, use " +
-    `\`sordini broker decommission ${broker}\` instead.\n`
+    `\`${cli("broker decommission", [broker])}\` instead.\n`
   );
 }
 

@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { Command } from "commander";
 import { quoted } from "@sordini/base";
 import type {
@@ -93,10 +94,8 @@ function explain(problem: GroupProblem): string {
     return `${text} Its id is ${quoted(id)}. To see it:\n  sordini txn list --state ongoing\n`;
   }
   if (kind === "deleted" || kind === "beyondEnd" || kind === "uncommitted") return `${text}\n`;
-  return (
-    `${text} To see its oldest unfinished record:\n` +
-    `  sordini consume ${topic} -p ${partition} --from ${recordOffset ?? offset} -n 1 -o jsonl\n`
-  );
+  const flags = { p: partition, from: recordOffset ?? offset, n: 1, o: "jsonl" };
+  return `${text} To see its oldest unfinished record:\n  ${cli("consume", [topic], flags)}\n`;
 }
 
 function memberColumns({ state, partitions }: GroupLag): Column<MemberDescription>[] {

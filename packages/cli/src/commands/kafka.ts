@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import { Command } from "commander";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
@@ -38,5 +39,8 @@ function toolCommand({ name, summary, load }: ToolEntry, context: Context): Comm
       const { tool } = await load();
       await tool.run(words, context);
     });
-  return command.addHelpText("after", `\nRun \`sordini kafka ${name} --help\` for its flags.`);
+  return command.addHelpText(
+    "after",
+    `\nRun \`${cli("kafka", [name], { help: true })}\` for its flags.`,
+  );
 }

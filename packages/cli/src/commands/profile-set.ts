@@ -1,3 +1,4 @@
+import { cli, cliFlags } from "@sordini/base/commands";
 import type { Command } from "commander";
 import { describedCommand } from "../command.ts";
 import {
@@ -60,7 +61,8 @@ export function profileSet(context: Context): Command {
     const usage =
       profiles.defaultName() === name
         ? "It is the default profile."
-        : `Select it with --profile ${name}, SORDINI_PROFILE or \`sordini profile use ${name}\`.`;
+        : `Select it with ${cliFlags({ profile: name })}, SORDINI_PROFILE or ` +
+          `\`${cli("profile use", [name])}\`.`;
     await write(context.stdout, `saved profile ${name} for ${contents}\n${usage}\n`);
   });
 }

@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { Command } from "commander";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -38,7 +39,7 @@ export function queueChangeJobs(context: Context, change: keyof typeof changes):
   const { summary, done, states, example } = changes[change];
   const command = adminCommand(change, {
     summary,
-    examples: [`sordini queue ${change} emails ${example}`],
+    examples: [`${cli(`queue ${change}`, ["emails"])} ${example}`],
   });
   if (change === "retry") command.option("--all", "Retry all dead jobs");
   return command

@@ -1,3 +1,4 @@
+import { cliFlags } from "@sordini/base/commands";
 import type { Command } from "commander";
 import type { Admin, JobState, ListedJob, QueueName } from "@sordini/client";
 import { onlyJob, unlessDenied } from "@sordini/client/internal";
@@ -13,7 +14,6 @@ import {
   printObject,
   printWarnings,
 } from "../output/listing.ts";
-import { shellWord } from "../output/shell-word.ts";
 import { findQueue, queueGroupOption } from "../queues/name.ts";
 import { RecordDecoder } from "../serdes/decode.ts";
 import { formatJob, jobColumns, type ShownJob, toShownJob } from "../queues/shown-jobs.ts";
@@ -68,8 +68,7 @@ export function queueJobs(context: Context): Command {
         for (const state of states) {
           const { jobs, cursor } = await readJobs(admin, queue, { ...options, state });
           for (const job of jobs) items.push(await show(job));
-          if (cursor !== null)
-            hints.push(`for more, use --state ${state} --cursor ${shellWord(cursor)}`);
+          if (cursor !== null) hints.push(`for more, use ${cliFlags({ state, cursor })}`);
         }
         await printListing(context, output, { items, columns: jobColumns(items, context.now()) });
         printWarnings(context, hints);

@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { Command } from "commander";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -15,7 +16,10 @@ const summaries = {
 export function queuePause(context: Context, verb: keyof typeof summaries): Command {
   return adminCommand(verb, {
     summary: summaries[verb],
-    examples: [`sordini queue ${verb} emails`, `sordini queue ${verb} orders --group packer`],
+    examples: [
+      cli(`queue ${verb}`, ["emails"]),
+      cli(`queue ${verb}`, ["orders"], { group: "packer" }),
+    ],
   })
     .argument("<topic>")
     .addOption(queueGroupOption())

@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { Command } from "commander";
 import {
   type ClientApi,
@@ -70,7 +71,8 @@ async function sendBack(context: Context, command: Command, topic: string): Prom
   if (!dryRun && to === undefined && allowedTopics === undefined) {
     command.error(
       "error: name the destinations with --allow TOPIC or --to TOPIC, because the headers of " +
-        `dead letters can be forged. To list them: sordini topic redrive ${topic} --dry-run`,
+        "dead letters can be forged. To list them: " +
+        cli("topic redrive", [topic], { "dry-run": true }),
     );
   }
   const source = { topic, to, allGroups, skippedTopics: options.skip };
@@ -123,16 +125,12 @@ function describeRepeat(
 ): string[] {
   const resets = [...starts].map(
     ([partition, offset]) =>
-      `  sordini group reset ${group} --topic ${topic}:${partition} --to ${offset}`,
+      `  ${cli("group reset", [group], { topic: `${topic}:${partition}`, to: offset })}`,
   );
-  const flags = [
-    ...allow.map((name) => `--allow ${name}`),
-    ...skip.map((name) => `--skip ${name}`),
-  ];
   return [
     "If a group has been renamed, send these letters again, for all groups:",
     ...resets,
-    `  sordini topic redrive ${topic} ${flags.join(" ")} --all-groups`,
+    `  ${cli("topic redrive", [topic], { allow, skip, "all-groups": true })}`,
   ];
 }
 
@@ -158,5 +156,5 @@ function describeSummary(
     lines.push(`${skip} ${records} whose headers name no origin, or an internal or skipped topic`);
   }
   if (lines.length > 0) return lines;
-  return [`no new dead letters; to send earlier ones again: sordini group delete ${group}`];
+  return [`no new dead letters; to send earlier ones again: ${cli("group delete", [group])}`];
 }

@@ -1,5 +1,6 @@
 import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { isAbsolute, join } from "node:path";
+import { cli } from "@sordini/base/commands";
 import { readTextFileSync } from "@sordini/platform/text";
 import { writeFileAtomically } from "@sordini/security/atomic-file";
 import type { Context } from "../context.ts";
@@ -62,7 +63,7 @@ export class ProfileStore {
     const file = this.fileOf(name);
     const profile = parseProfile(readTextFileSync(file));
     if (profile !== null) return profile;
-    throw new UserError(`${file} is malformed. Replace it with \`sordini profile set ${name}\`.`);
+    throw new UserError(`${file} is malformed. Replace it with \`${cli("profile set", [name])}\`.`);
   }
 
   write(name: string, profile: Profile): void {

@@ -1,3 +1,4 @@
+import { cliFlags } from "@sordini/base/commands";
 import type { Command } from "commander";
 import type { SchemaRegistryOptions } from "@sordini/client";
 import type { ClientSecurity, SaslOptions } from "@sordini/security";
@@ -99,7 +100,7 @@ function chooseProfile(context: Context, command: Command): Profile {
   if (isOwn) return { ...profile, bootstrap: requested };
   context.stderr.write(
     `sordini: ignoring profile "${name}", which is not for ${requested} ` +
-      `(add --profile ${name} to use it)\n`,
+      `(add ${cliFlags({ profile: name })} to use it)\n`,
   );
   return {};
 }

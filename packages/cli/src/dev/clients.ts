@@ -1,11 +1,11 @@
 // These functions tell the user of `sordini dev` how to connect.
 
 import { join } from "node:path";
+import { cli, cliFlags, shellQuote } from "@sordini/base/commands";
 import { setVariableLine } from "@sordini/platform";
 import { writeFileAtomically } from "@sordini/security/atomic-file";
 import { formatProperties } from "@sordini/server/properties";
 import type { Cluster } from "@sordini/testing";
-import { shellWord } from "../output/shell-word.ts";
 
 /** Returns the lines that explain how to open the console and the schema registry. */
 export function consoleInstructions(
@@ -48,18 +48,19 @@ export function writeClientFiles(cluster: Cluster): void {
 export function secureInstructions({ bootstrap, security }: Cluster): string[] {
   const path = (name: string): string => join(security.directory, name);
   const json = (name: string): string => `JSON.parse(readFileSync(${JSON.stringify(path(name))}))`;
-  const commandConfig = `--command-config ${shellWord(path("client.properties"))}`;
+  const commandConfig = { "command-config": path("client.properties") };
   const [broker] = bootstrap.split(",");
+  const javaFlags = cliFlags({ "bootstrap-server": broker, ...commandConfig });
   return [
     `Clients need TLS and a login. These connect as the super user ${security.admin.name}:`,
     `  SDK      new Client(${json("sdk.json")})`,
     `  kafkajs  new Kafka(${json("kafkajs.json")})`,
-    `  Java     kafka-topics.sh --list --bootstrap-server ${broker} ${commandConfig}`,
-    `  kcat     kcat -L -F ${shellWord(path("kcat.conf"))}`,
+    `  Java     kafka-topics.sh --list ${javaFlags}`,
+    `  kcat     kcat -L -F ${shellQuote(path("kcat.conf"))}`,
     "Other clients can use ca.crt and admin.password in that directory, with SCRAM or PLAIN.",
     "",
     "In another terminal:",
-    `  npx sordini profile set dev ${commandConfig}`,
+    `  npx ${cli("profile set", ["dev"], commandConfig)}`,
     `  ${setVariableLine({ name: "SORDINI_PROFILE", value: "dev" })}`,
   ];
 }

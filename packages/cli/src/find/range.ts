@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type {
   Admin,
   ConsumedBatch,
@@ -109,7 +110,7 @@ function checkNotBeyondEnd(ends: readonly ListedOffset[], offset: number): void 
   const short = ends.find((end) => (end.offset ?? 0) < offset);
   if (short === undefined) return;
   const { topic, partition, offset: end } = short;
-  const hint = `see \`sordini offsets ${topic}\`, or select a partition with -p`;
+  const hint = `see \`${cli("offsets", [topic])}\`, or select a partition with -p`;
   throw new UserError(`${topic}-${partition} ends at offset ${end}, before ${offset} (${hint})`);
 }
 

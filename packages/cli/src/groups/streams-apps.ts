@@ -1,5 +1,6 @@
 // These functions load the Streams tools only when they are needed, to keep other commands fast.
 
+import { cli } from "@sordini/base/commands";
 import type { Admin, ClientApi, GroupReset } from "@sordini/client";
 import { appsAmong } from "@sordini/model/internal-topics";
 import type * as StreamsTools from "@sordini/streams/tools";
@@ -82,5 +83,6 @@ export async function checkNotReadByApp(
 }
 
 export function resetAdvice(app: string): string {
-  return `To delete its offsets together with its state, run \`sordini streams reset ${app}\`.`;
+  const reset = cli("streams reset", [app]);
+  return `To delete its offsets together with its state, run \`${reset}\`.`;
 }

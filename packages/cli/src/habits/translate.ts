@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { Command } from "commander";
 import { findCommand, findOption, kindOf, pathOf, splitFlag } from "../command-tree.ts";
 import { type OptionAlias, optionAliases, optionHints } from "./table.ts";
@@ -65,7 +66,7 @@ function checkNoHint(command: Command, flag: string): void {
   const advice =
     verb === undefined
       ? optionHints.find((hint) => hint.flag === flag && hint.command === path)?.advice
-      : `use \`sordini ${pathOf(verb)}\``;
+      : `use \`${cli(pathOf(verb))}\``;
   if (advice !== undefined) command.error(`error: unknown option '${flag}': ${advice}`);
 }
 

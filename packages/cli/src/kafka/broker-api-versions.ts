@@ -51,7 +51,7 @@ export const tool = defineTool({
     const connection = { ...settings, timeoutMs };
     const brokers = (await awaitBrokers(connection)).toSorted((a, b) => a.nodeId - b.nodeId);
     const reports = await Promise.all(brokers.map((broker) => reportOf(broker, connection)));
-    await printLines(context.stdout, reports);
+    await printLines(context.stdout, reports.flat());
   },
 });
 
@@ -70,7 +70,7 @@ async function awaitBrokers(connection: ToolConnection): Promise<readonly Broker
  * A broker that cannot be reached does not fail the tool. Health checks depend on that, because a
  * broker's advertised address is often unreachable from inside its own container.
  */
-async function reportOf(broker: Broker, connection: ToolConnection): Promise<string> {
+async function reportOf(broker: Broker, connection: ToolConnection): Promise<string[]> {
   const { host, port, nodeId, rack } = broker;
   const heading = `${host}:${port} (id: ${nodeId} rack: ${rack} isFenced: false)`;
   try {
@@ -81,9 +81,9 @@ async function reportOf(broker: Broker, connection: ToolConnection): Promise<str
     const ranges = new Map(response.apiKeys.map((range) => [range.apiKey, range]));
     const keys = new Set([...ranges.keys(), ...apiByKey.keys(), ...otherApis.keys()]);
     const lines = [...keys].sort((a, b) => a - b).map((key) => apiLine(key, ranges.get(key)));
-    return `${heading} -> (\n\t${lines.join(",\n\t")}\n)`;
+    return [`${heading} -> (`, ...`\t${lines.join(",\n\t")}`.split("\n"), ")"];
   } catch (error) {
-    return `${heading} -> ERROR: ${errorMessage(error)}`;
+    return [`${heading} -> ERROR: ${errorMessage(error)}`];
   }
 }
 

@@ -1,5 +1,6 @@
 import type { ErrorCode, SordiniError } from "@sordini/client";
 import { isSdkError, messageOf, oneLine } from "../errors.ts";
+import { printable } from "../output/printable.ts";
 import { withPropertyAdvice } from "../security/advice.ts";
 
 /** An error code in a response that a tool received without the SDK. */
@@ -27,7 +28,8 @@ const irregularExceptions: ReadonlyMap<string, string> = new Map([
 
 /** Returns an error's message, without advice that names the flags of other commands. */
 export function errorMessage(error: unknown): string {
-  return oneLine(hasErrorCode(error) ? withPropertyAdvice(error.message) : messageOf(error));
+  const message = hasErrorCode(error) ? withPropertyAdvice(error.message) : messageOf(error);
+  return printable(oneLine(message));
 }
 
 /**

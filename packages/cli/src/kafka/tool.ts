@@ -2,6 +2,7 @@ import { sordiniVersion } from "@sordini/server/version";
 import type { Context, Terminal } from "../context.ts";
 import { Exit, exitCodes } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";
+import { printableRow } from "../output/printable.ts";
 import { exceptionText } from "./errors.ts";
 import {
   aliased,
@@ -114,9 +115,12 @@ export function defineSubcommands(
 
 const leadingFlag = /^--(bootstrap-server|bootstrap-controller|command-config)(=|$)/;
 
-/** Writes each line with a line break, and waits until the stream has accepted them. */
+/**
+ * Writes each line with a line break, and waits until the stream has accepted them. It escapes
+ * control characters other than tabs, because any client can choose the name of a group.
+ */
 export async function printLines(stream: Terminal, lines: readonly string[]): Promise<void> {
-  if (lines.length > 0) await write(stream, `${lines.join("\n")}\n`);
+  if (lines.length > 0) await write(stream, `${lines.map(printableRow).join("\n")}\n`);
 }
 
 function printMessage(error: unknown, { stderr }: Context): Promise<void> {

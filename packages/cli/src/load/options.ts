@@ -1,10 +1,9 @@
 // The options with which `produce` loads files. The code that reads files loads on first use.
 import { existsSync, statSync } from "node:fs";
+import { cli, shellQuote } from "@sordini/base/commands";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { unescaped } from "../arguments/escapes.ts";
 import { wholeNumber } from "../arguments/parsers.ts";
-import { printable } from "../output/printable.ts";
-import { shellWord } from "../output/shell-word.ts";
 import type { InputFormat, LineFormat } from "../records/line-formats.ts";
 import type { EncodeOptions } from "../serdes/encode.ts";
 
@@ -85,11 +84,11 @@ export function inputFormatOf(
   paths: readonly string[],
 ): InputFormat {
   for (const path of paths.filter((each) => each !== "-")) {
-    const word = printable(shellWord(path));
+    const word = shellQuote(path);
     if (!existsSync(path)) {
       command.error(
         `error: there is no file ${word}. ` +
-          `To send text, pipe it: echo ${word} | sordini produce ${topic}`,
+          `To send text, pipe it: echo ${word} | ${cli("produce", [topic])}`,
       );
     }
     if (statSync(path).isDirectory())
@@ -100,7 +99,7 @@ export function inputFormatOf(
   const formats = paths.map((path) => {
     const format = formatsByExtension.get(/\.(\w+?)(?:\.gz)?$/.exec(path.toLowerCase())?.[1] ?? "");
     if (format !== undefined) return format;
-    const word = printable(shellWord(path));
+    const word = shellQuote(path);
     return command.error(
       `error: the name ${word} does not show a format. Add -i csv, json, jsonl or text. ` +
         `Save a spreadsheet as CSV first.`,

@@ -1,5 +1,6 @@
 // Turns the facts about a topic or a group into its state. It is pure, and the commands share it.
 
+import { cli, type CliFlags, pipe } from "@sordini/base/commands";
 import type { GroupOffset, TopicPartition } from "@sordini/client";
 import { restoreSourceKey } from "@sordini/model";
 import { counted } from "../output/amounts.ts";
@@ -98,7 +99,7 @@ function describeOutdated({ name, partitions, returned, groupsToReturn }: TopicF
   return (
     `The source has records after the promotion, in ${written.join(", ")}. ${advice} To stay on ` +
     "Sordini instead, move the source's clients, copy their records once, and close the way back " +
-    `with \`sordini config delete --topic ${name} ${restoreSourceKey}\`. ` +
+    `with \`${cli("config delete", [{ topic: name }, restoreSourceKey])}\`. ` +
     describeManualCopy(name)
   );
 }
@@ -109,7 +110,7 @@ export interface Bounds {
   readonly cuts: Offsets;
   /** The starts of the copies that start later than the source. */
   readonly starts: readonly (TopicPartition & { readonly offset: number })[];
-  readonly sourceOption: string;
+  readonly sourceOption: CliFlags;
 }
 
 /**
@@ -133,10 +134,12 @@ export function assessGroup(original: Group, copy: Group | undefined, bounds: Bo
   // Copying all the offsets of a group that has moved would rewind it in its other partitions.
   const command =
     isQueue || hasMoved
-      ? `${isQueue ? "queue" : "group"} reset`
-      : `group lag ${name} ${bounds.sourceOption} -o json | ` +
-        `sordini group reset ${name} --from-file -`;
-  const reset = `Give it the source's offsets with \`sordini ${command}\``;
+      ? cli(isQueue ? "queue reset" : "group reset")
+      : pipe(
+          cli("group lag", [name], { ...bounds.sourceOption, o: "json" }),
+          cli("group reset", [name], { "from-file": "-" }),
+        );
+  const reset = `Give it the source's offsets with \`${command}\``;
   const ahead =
     "It is ahead on Sordini. If it has moved, start it again, and do not reset it. Otherwise it " +
     `would skip ${skipped}. ${reset}, and use \`delete-offsets\` where the source has none.`;
@@ -146,8 +149,7 @@ export function assessGroup(original: Group, copy: Group | undefined, bounds: Bo
   const partial =
     `It also has offsets in ${otherTopics.join(", ")}, and may skip records there. Mirror those, ` +
     "and check with `status --group`. If it no longer reads them on the source, run " +
-    `\`sordini group delete-offsets ${name} --topic ${otherTopics.join(" --topic ")} ` +
-    `${bounds.sourceOption}\`.`;
+    `\`${cli("group delete-offsets", [name], { topic: otherTopics, ...bounds.sourceOption })}\`.`;
   const lagging =
     `It may repeat ${repeated || "records"} on Sordini. ${reset}. But in an outdated topic, ` +
     "that skips records, because the same offsets hold different ones.";

@@ -54,7 +54,7 @@ export class Invocation implements AsyncDisposable {
   /** Connects to both clusters. `sourceName` is a profile's name or addresses. */
   async connect(sourceName: string): Promise<Clusters> {
     const source = await this.#open("source", await resolveSource(this.context, sourceName));
-    const sourceOption = `${sourceName.includes(":") ? "-b" : "--profile"} ${sourceName}`;
+    const sourceOption = sourceName.includes(":") ? { b: sourceName } : { profile: sourceName };
     return { source, sourceOption, target: await this.connectTarget(), warn: this.warn };
   }
 

@@ -1,3 +1,4 @@
+import type { CliFlags } from "@sordini/base/commands";
 import type { ClientApi, SordiniError, TopicPartition } from "@sordini/client";
 import { type ClusterClient, type MirrorCalls, mirrorCallsOf } from "@sordini/client/internal";
 import { isSdkError, UserError } from "../errors.ts";
@@ -8,7 +9,7 @@ export interface Clusters {
   readonly source: Side;
   readonly target: Side;
   /** The option that points another command at the source, such as `--profile kafka`. */
-  readonly sourceOption: string;
+  readonly sourceOption: CliFlags;
   /** Prints a warning. One with the same key, by default its text, is not repeated for a while. */
   readonly warn: (text: string, key?: string) => void;
 }

@@ -1,5 +1,6 @@
 // Every command starts by pairing the topics of both clusters. The marks are the only state.
 
+import { cli, pipe } from "@sordini/base/commands";
 import type { TopicListing, TopicPartition } from "@sordini/client";
 import type { PartitionWithId } from "@sordini/client/internal";
 import {
@@ -52,10 +53,14 @@ export function describeManualCopy(topic: string): string {
       "each missing schema with `sordini schema register --id`, and end the mode with --clear."
     );
   }
+  const range = { b: "FROM", p: "PARTITION", from: "OFFSET", "exit-at-end": true };
+  const copy = pipe(
+    cli("consume", [topic], { ...range, decode: "never", o: "jsonl" }),
+    cli("produce", [topic], { b: "TO", i: "jsonl", "keep-partition": true }),
+  );
   return (
-    `Copy missing records with \`sordini consume ${topic} -b FROM -p PARTITION --from OFFSET ` +
-    `--exit-at-end --decode never -o jsonl | sordini produce ${topic} -b TO -i jsonl ` +
-    "--keep-partition`. That repeats any which the other cluster has, so compare both logs first."
+    `Copy missing records with \`${copy}\`. ` +
+    "That repeats any which the other cluster has, so compare both logs first."
   );
 }
 

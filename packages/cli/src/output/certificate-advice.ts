@@ -1,3 +1,4 @@
+import { cliFlags } from "@sordini/base/commands";
 import { withForwardSlashes } from "@sordini/platform";
 import type { NodeCertificateOptions, StoredCertificate } from "@sordini/security/certificates";
 
@@ -38,7 +39,7 @@ export function clientAdvice(name: string, files: StoredCertificate): string {
   return [
     section(
       `To connect as ${name} with this command (\`sordini profile set\` saves the options):`,
-      [`--tls-ca ${trustStoreFile} --tls-cert ${keyStoreFile}`],
+      [cliFlags({ "tls-ca": trustStoreFile, "tls-cert": keyStoreFile })],
     ),
     section("With Java, in client.properties:", ["security.protocol=SSL", ...storeSettings(files)]),
     section("With librdkafka or kcat:", [

@@ -15,3 +15,8 @@ export function printable(text: string): string {
       .join(""),
   );
 }
+
+/** Like `printable`, but keeps the tabs between columns. */
+export function printableRow(text: string): string {
+  return text.split("\t").map(printable).join("\t");
+}

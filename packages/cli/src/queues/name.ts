@@ -1,3 +1,4 @@
+import { cliFlags } from "@sordini/base/commands";
 import { Option } from "commander";
 import type { Admin, QueueName } from "@sordini/client";
 import { defaultQueueGroup } from "@sordini/model";
@@ -30,7 +31,7 @@ export async function findQueue(
   }
   const mistaken = groups.length === 0 && queues.find((each) => each.group === topic);
   if (mistaken) {
-    const name = `${mistaken.topics[0] ?? "TOPIC"} --group ${topic}`;
+    const name = `${mistaken.topics[0] ?? "TOPIC"} ${cliFlags({ group: topic })}`;
     throw new UserError(`${topic} is a group; name its queue by the topic: ${name}`);
   }
   return { group: groups[0] ?? defaultQueueGroup(topic), topic };

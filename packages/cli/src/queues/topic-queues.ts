@@ -1,5 +1,6 @@
 // Shows the owner of a topic how queues affect it.
 
+import { cli } from "@sordini/base/commands";
 import { type Admin, SordiniError } from "@sordini/client";
 import {
   defaultQueueGroup,
@@ -61,13 +62,16 @@ export function formatTopicQueues(topic: string, queues: TopicQueues, stdout: Te
       { title: "UNFINISHED JOBS DELAY RETENTION BY", value: () => inTime(retentionDelayMs) },
     ];
     const item = formatQueueTopic({ topic, delaysRetention: false });
-    const command = `sordini config set --group GROUP --append ${queueTopicsKey}=${item}`;
+    const command = cli("config set", [
+      { group: "GROUP", append: true },
+      `${queueTopicsKey}=${item}`,
+    ]);
     sections.push(`${formatTable(columns, retainingGroups, stdout)}To end a delay: ${command}\n`);
   }
   if (repeatingCount > 0) {
     const omitted = repeatingCount - repeatingJobs.length;
     const more = omitted === 0 ? "" : `The list omits ${counted(omitted, "job")}.\n`;
-    const command = `sordini queue remove ${topic} JOB --group ${defaultQueueGroup(topic)}`;
+    const command = cli("queue remove", [topic, "JOB"], { group: defaultQueueGroup(topic) });
     sections.push(
       `${formatTable(jobColumns, repeatingJobs, stdout)}${more}To end a job: ${command}\n`,
     );

@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import { findMissingVoter, findReplacedVoters } from "@sordini/model/health";
 import type { Admin, ClusterDescription, QuorumDescription } from "@sordini/client";
 import type { Context } from "../context.ts";
@@ -14,7 +15,7 @@ export function missingVoter(quorum: QuorumDescription, wanted?: number): string
   const { problem, fix, hasCandidate } = missing;
   if (hasCandidate || wanted !== undefined) return `${problem} (${fix})`;
   const count = quorum.voters.length;
-  const accept = `if that is intended, use \`sordini cluster wait --voters ${count}\``;
+  const accept = `if that is intended, use \`${cli("cluster wait", [], { voters: count })}\``;
   return `${problem} (${fix}; ${accept})`;
 }
 

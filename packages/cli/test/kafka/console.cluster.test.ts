@@ -149,3 +149,21 @@ test("--if-not-exists succeeds as in Kafka, but warns of another cleanup.policy"
   expect(stdout).toContain('WARNING: Topic "letters" already exists with cleanup.policy "delete"');
   expect((await kafka(create)).exitCode).toBe(1);
 });
+
+test("names, and records on a terminal, stay text, but an export keeps its names", async () => {
+  const group = "a\u001b[2J\nb";
+  await admin.resetGroupOffsets(group, { to: "earliest", topics: ["letters"] });
+  for (const action of ["--list", `--describe --group ${group}`]) {
+    const { stdout, stderr } = await kafka(`consumer-groups ${action}`);
+    expect(stdout).toContain("a\\u001b[2J\\u000ab");
+    expect(stdout + stderr).not.toContain("\u001b");
+  }
+  const reset = `--reset-offsets --group ${group} --group other --topic letters --to-earliest`;
+  expect((await kafka(`consumer-groups ${reset} --dry-run --export`)).stdout).toContain(group);
+
+  await admin.createTopics([{ name: "escapes" }]);
+  await client.producer().send("escapes", { value: "a\u001b[2J\tb" });
+  const stdout = Object.assign(new Recorder(), { isTTY: true });
+  await kafka("console-consumer --topic escapes --from-beginning --max-messages 1", { stdout });
+  expect(stdout.text).toBe("a\\u001b[2J\tb\n");
+});

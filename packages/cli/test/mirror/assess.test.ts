@@ -38,7 +38,7 @@ const mirrored = {
   ends: new Map([["t-0", 5]]),
   cuts: new Map(),
   starts: [],
-  sourceOption: "-b k:1",
+  sourceOption: { b: "k:1" },
 };
 const since = (partition: number) => ({ ...mirrored, starts: [{ ...at, partition, offset: 5 }] });
 const promoted = { ...mirrored, cuts: mirrored.ends };

@@ -1,6 +1,7 @@
 // Prepares a queue's group and dead-letter topic before a worker joins.
 
 import { retry } from "@sordini/base";
+import { cli } from "@sordini/base/commands";
 import {
   configResourceCodes,
   formatQueueTopic,
@@ -187,13 +188,13 @@ function conflictOf({ group, topic }: QueueContext, { current, wanted }: Change)
   const other = topicsOf(current).find((name) => name !== topic.name);
   const keys = [limitKey, deadLetterKey].filter((key) => current[key] !== wanted[key]);
   if (other === undefined || !current[deadLetterKey] || keys.length === 0) return null;
-  const textOf = (configs: Configs): string =>
-    keys.map((key) => `${key}=${configs[key]}`).join(" ");
+  const pairsOf = (configs: Configs) => keys.map((key) => `${key}=${configs[key]}`);
+  const actual = pairsOf(current).join(" ");
   return invalid(
     `The queues of topics "${topic.name}" and "${other}" share the group "${group}", so they ` +
-      `need the same attempts and deadLetter, but the group has ${textOf(current)}. Omit the ` +
+      `need the same attempts and deadLetter, but the group has ${actual}. Omit the ` +
       `group option of a new queue, or change both queues with: ` +
-      `sordini config set --group ${group} ${textOf(wanted)}`,
+      cli("config set", [{ group }, ...pairsOf(wanted)]),
   );
 }
 
@@ -245,7 +246,7 @@ function warnOfRetention({ runtime, group, topic: { name } }: QueueContext): voi
     { group, topic: name },
     `Only the default retention waits for the unfinished jobs of topic "${name}", because this ` +
       `user lacks AlterConfigs on it. The topic's owner can make any retention.ms wait with: ` +
-      `sordini config set --group ${group} --append ${topicsKey}=${name}`,
+      cli("config set", [{ group, append: true }, `${topicsKey}=${name}`]),
   );
 }
 
@@ -326,12 +327,12 @@ async function setUpDeadLetters(
     "max.message.bytes": String(Math.min(messageBytes, 2 ** 31 - 1)),
   };
   const replicationFactor = source.partitions[0]?.replicas.length ?? 1;
-  const flags = Object.entries(config).map(([key, value]) => `--config ${key}=${value}`);
+  const pairs = Object.entries(config).map(([key, value]) => `${key}=${value}`);
   const topic = { name, partitions: 1, config };
   context.signal?.throwIfAborted();
   await withAclAdvice(createWithReplicas(context.admin, topic, replicationFactor), {
     action: `create its dead-letter topic "${name}"`,
-    grant: `Create on that topic, or run: sordini topic create ${name} ${flags.join(" ")}`,
+    grant: `Create on that topic, or run: ${cli("topic create", [name], { config: pairs })}`,
   });
 }
 
@@ -382,13 +383,11 @@ function changesOf({ current, wanted }: Change): Configs {
 }
 
 function adviceOnChanges({ type, name }: ConfigResource, changes: Configs) {
-  const configs = Object.entries(changes)
-    .map(([key, value]) => `${key}=${value}`)
-    .join(" ");
+  const pairs = Object.entries(changes).map(([key, value]) => `${key}=${value}`);
   const target = type === "group" ? "that group and its dead-letter topic" : `that ${type}`;
   return {
     action: `set the configs of ${type} "${name}"`,
-    grant: `AlterConfigs on ${target}, or run: sordini config set --${type} ${name} ${configs}`,
+    grant: `AlterConfigs on ${target}, or run: ${cli("config set", [{ [type]: name }, ...pairs])}`,
   };
 }
 

@@ -1,4 +1,5 @@
 import { chunkBytesMax } from "@sordini/base";
+import { cliFlags } from "@sordini/base/commands";
 import { copyReaderOption, redriveGroupOf } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import { SordiniError } from "../errors.ts";
@@ -162,7 +163,8 @@ function refusal(
 ): SordiniError {
   const message =
     `The dead letter at offset ${offset} of ${topic}-${partition} ${problem} ` +
-    `To skip that topic's letters for good, add --skip ${to.topic} (skippedTopics in the SDK).`;
+    `To skip that topic's letters for good, add ${cliFlags({ skip: to.topic })} ` +
+    "(skippedTopics in the SDK).";
   return new SordiniError("POLICY_VIOLATION", message, { topic, partition });
 }
 

@@ -1,4 +1,5 @@
 import { type Failure, failure, isFailure, type LogSink, type NodeId } from "@sordini/base";
+import { cli } from "@sordini/base/commands";
 import { containsLog, type LogSummary, mostCompleteLog } from "@sordini/metadata";
 import {
   type Files,
@@ -102,7 +103,9 @@ function leaderOf(replicas: readonly FoundReplica[]): FoundReplica | Failure {
   const unmeasured = present.find((each) => each.condition === "corrupt" && each.logEnd === 0);
   const leader = unmeasured ?? best ?? mostCompleteLog(present) ?? latest;
   if (leader.condition !== "corrupt") return leader;
-  const repair = `sordini log repair ${leader.directory.path} ${logDirectoryName(leader)} --yes`;
+  const repair = cli("log repair", [leader.directory.path, logDirectoryName(leader)], {
+    yes: true,
+  });
   return failure(
     "KAFKA_STORAGE_ERROR",
     `${pathOf(leader)} is corrupt, and may have records that no intact replica has: ` +

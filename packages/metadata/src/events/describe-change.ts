@@ -1,4 +1,5 @@
 import { counted, isFailure, quoted } from "@sordini/base";
+import { cli } from "@sordini/base/commands";
 import type { ClusterEvent } from "@sordini/model";
 import { deltaOfRecords } from "../apply.ts";
 import type { ConfigDelta, TopicDelta } from "../delta.ts";
@@ -70,11 +71,11 @@ function describeKeptConfigs(change: CommittedChange): ClusterEvent[] {
     if (command.validateOnly || isFailure(result) || result.kept === undefined) return [];
     const { resource, kept } = result;
     const { owner, ...fields } = ownerOf(resource);
-    const scope = resource.type === "cluster" ? [] : [`--${resource.type}`, resource.name];
+    const scope = resource.type === "cluster" ? {} : { [resource.type]: resource.name };
     const message =
       `The settings of ${owner} were replaced${byPrincipal(change)}, except for ` +
       `${kept.join(", ")}, whose reset could lose records. To reset anyway, run ` +
-      `\`sordini config delete ${[...scope, ...kept].join(" ")}\``;
+      `\`${cli("config delete", [scope, ...kept])}\``;
     return { type: "config.changed", ...fields, message };
   });
 }

@@ -1,4 +1,5 @@
 import { formatEndpoint, type NodeId } from "@sordini/base";
+import { cli } from "@sordini/base/commands";
 import type { BrokerFacts, MetadataSource, QuorumFacts } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import {
@@ -106,7 +107,7 @@ export function checkBrokers(brokers: readonly BrokerFacts[]): Finding[] {
       message: `${are("broker", down)} down.`,
       advice:
         `Start ${nodes("node", down)}. If a broker is gone for good, move its replicas ` +
-        `elsewhere with \`sordini broker decommission ${down[0]}\`.`,
+        `elsewhere with \`${cli("broker decommission", down.slice(0, 1))}\`.`,
     }),
     ...finding("brokers-unresponsive", sampleOfBrokers(unresponsive), {
       message: `${are("broker", unresponsive)} not responding, but not fenced either.`,
@@ -177,7 +178,9 @@ export function checkBrokerModes(brokers: readonly BrokerFacts[]): Finding[] {
   return [
     ...finding("brokers-in-maintenance", sampleOfBrokers(maintained), {
       message: `${are("broker", maintained)} in maintenance mode.`,
-      advice: `When the work is done, run \`sordini broker maintenance ${maintained[0]} --off\`.`,
+      advice:
+        "When the work is done, run " +
+        `\`${cli("broker maintenance", maintained.slice(0, 1), { off: true })}\`.`,
     }),
     ...checkDrains(brokers.filter(({ mode }) => mode === "draining")),
   ];
@@ -195,9 +198,10 @@ function checkDrains(brokers: readonly BrokerFacts[]): Finding[] {
   }
   if (ended.length > 0) {
     messages.push(sentence(`${are("broker", ended)} drained, and will get no replicas`));
+    const first = ended.slice(0, 1);
     advice.push(
-      `Remove a drained broker with \`sordini broker decommission ${ended[0]}\`, or use it ` +
-        `again with \`sordini broker drain ${ended[0]} --cancel\`.`,
+      `Remove a drained broker with \`${cli("broker decommission", first)}\`, or use it ` +
+        `again with \`${cli("broker drain", first, { cancel: true })}\`.`,
     );
   }
   return finding("brokers-draining", sampleOfBrokers(idsOf(brokers)), {

@@ -1,4 +1,5 @@
 import { counted } from "@sordini/base";
+import { cli } from "@sordini/base/commands";
 import type { ClusterFacts, QuorumFacts, RedundancyFacts } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import { findMissingVoter } from "./voters.ts";
@@ -44,7 +45,7 @@ function checkInternalTopics({ availableBrokers, unreplicatedTopics }: Redundanc
   const factor = Math.min(advisedReplicas, availableBrokers);
   const { examples } = unreplicatedTopics;
   const commands = (examples.length > 0 ? examples : ["TOPIC"]).map(
-    (topic) => `\`sordini topic alter ${topic} --replication-factor ${factor}\``,
+    (topic) => `\`${cli("topic alter", [topic], { "replication-factor": factor })}\``,
   );
   return finding("internal-topics-unreplicated", unreplicatedTopics, {
     message: `Some of the cluster's own data has only one copy: ${listed(unreplicatedTopics)}`,

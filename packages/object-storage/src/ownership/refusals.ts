@@ -1,5 +1,6 @@
 // Each of these errors keeps a broker from using a store, and names the ways forward.
 
+import { cli } from "@sordini/base/commands";
 import type { StoreState } from "@sordini/metadata";
 
 export const foreignStoreError =
@@ -34,5 +35,6 @@ export function missingUrlError(state: StoreState): string {
 }
 
 function forgetAdvice({ url }: StoreState): string {
-  return `give that store up with \`sordini object-store forget '${url}'\`. Its objects stay.`;
+  const forget = cli("object-store forget", [url]);
+  return `give that store up with \`${forget}\`. Its objects stay.`;
 }

@@ -1,5 +1,6 @@
 import fs from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
+import { cli } from "@sordini/base/commands";
 import { replaceFile } from "@sordini/storage";
 import { NodeFiles, withFileErrors } from "../files-node.ts";
 import { ServerError } from "../server-error.ts";
@@ -78,7 +79,7 @@ export function checkNoUnfinishedRecovery(metadata: string): void {
   if (readMovesFile(metadata) === null) return;
   throw new ServerError(
     `${metadata} is part of an interrupted recovery. Finish it with ` +
-      `\`sordini quorum recover ${metadata} --yes\``,
+      `\`${cli("quorum recover", [metadata], { yes: true })}\``,
   );
 }
 

@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { ClientApi } from "@sordini/client";
 import { appsAmong, isNamedAfterApp } from "@sordini/model/internal-topics";
 import { findAppTopics } from "./inspect.ts";
@@ -25,7 +26,7 @@ export async function checkDeletedTopics(
     const app = own ?? otherApps.findLast((group) => isNamedAfterApp(topic, group));
     if (app === undefined) return [];
     const tool =
-      own === undefined ? "kafka-streams-application-reset" : `sordini streams reset ${app}`;
+      own === undefined ? "kafka-streams-application-reset" : cli("streams reset", [app]);
     return (
       `Topic "${topic}" is a changelog, the only durable copy of a store of Streams app ` +
       `"${app}". Without it, the app cannot restore that state. To start the app ` +

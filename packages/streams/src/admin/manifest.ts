@@ -1,6 +1,7 @@
 // A manifest records what an app's stored data depends on. Each deployment and each reset of a
 // store writes the next revision. How far each part has come is in the commits of the tasks.
 
+import { cli } from "@sordini/base/commands";
 import { statusPartitions } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import * as v from "valibot";
@@ -169,5 +170,5 @@ export function withoutParts(manifest: Manifest, deleted: readonly RecordedPart[
 }
 
 export function resetCommand(app: string, stores: readonly string[]): string {
-  return `\`sordini streams reset ${app}${stores.map((name) => ` --store ${name}`).join("")}\``;
+  return `\`${cli("streams reset", [app], { store: stores })}\``;
 }

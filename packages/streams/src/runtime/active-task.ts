@@ -1,4 +1,5 @@
 import { type Clock, type EpochStart, timeSliceMs } from "@sordini/base";
+import { cli } from "@sordini/base/commands";
 import {
   type ConsumedBatch,
   type Consumer,
@@ -361,12 +362,12 @@ export class ActiveTask {
     if (offset >= input.nextOffset) return input;
     const { partition } = this;
     const resumeOffset = Math.min(offset, this.committedOffsets.get(topic) as number);
+    const position = { topic: `${topic}:${partition}`, to: resumeOffset };
     throw new SordiniError(
       "OFFSET_OUT_OF_RANGE",
       `${topic}-${partition} has lost records that the app has read, and continues at offset ` +
         `${offset} instead of ${input.nextOffset}. To keep their effects and skip nothing, stop ` +
-        `all instances and run \`sordini group reset ${this.#options.app} --topic ` +
-        `${topic}:${partition} --to ${resumeOffset}\`. ` +
+        `all instances and run \`${cli("group reset", [this.#options.app], position)}\`. ` +
         "To compute the results without them, run `sordini streams reset`.",
       { topic, partition },
     );

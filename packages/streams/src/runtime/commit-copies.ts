@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type {
   ClientApi,
   ConsumerOffset,
@@ -152,8 +153,9 @@ function refusalOf(
   { topic, partition, offset }: ConsumerOffset,
   { cause, required }: Extract<Decision, { kind: "refuse" }>,
 ): StreamsError {
-  const reset = `\`sordini streams reset ${app}\``;
-  const move = `\`sordini group reset ${app} --topic ${topic}:${partition} --to ${required}\``;
+  const reset = `\`${cli("streams reset", [app])}\``;
+  const position = { topic: `${topic}:${partition}`, to: required };
+  const move = `\`${cli("group reset", [app], position)}\``;
   const messages = {
     rewind:
       `The offset of app "${app}" in ${topic}-${partition} was moved back to ${offset}, but its ` +

@@ -1,6 +1,7 @@
 // These functions convert the errors that stop an instance into ones that say what to do.
 
 import { quoted } from "@sordini/base";
+import { cli, type CliFlags, withInput } from "@sordini/base/commands";
 import { isFatal, SordiniError, type Topic, TransactionAbortedError } from "@sordini/client";
 import type { OriginId } from "../contracts/task.ts";
 import { RecordFailedError, StreamsError } from "../errors.ts";
@@ -84,30 +85,30 @@ export function missingOffsetsError(app: string, lost: readonly LostOffset[]): S
     "MISSING_OFFSETS",
     `App "${app}" has lost its committed offsets for ${someOf(lost)}. They have expired ` +
       "(offsets.retention.minutes), or the group or the topic was deleted. To start over with " +
-      `empty state, run \`sordini streams reset ${app}\`. ${adviceToContinue(app, lost)}`,
+      `empty state, run \`${cli("streams reset", [app])}\`. ${adviceToContinue(app, lost)}`,
   );
 }
 
 function adviceToContinue(app: string, lost: readonly LostOffset[]): string {
-  const reset = `sordini group reset ${app} --create`;
+  const reset = (flags: CliFlags) => cli("group reset", [app], { create: true, ...flags });
   const unknown = lost.filter(({ reached }) => reached === null);
   if (unknown.length > 0) {
     const topics = Array.from(
       Map.groupBy(unknown, ({ topic }) => topic),
-      ([topic, own]) => `--topic ${topic}:${own.map(({ partition }) => partition).join()}`,
+      ([topic, own]) => `${topic}:${own.map(({ partition }) => partition).join()}`,
     );
     return (
       `It cannot continue exactly in ${someOf(unknown)}: only an app with stores keeps a copy ` +
       "of its offsets, and a copy does not apply to a recreated, restored or truncated topic. " +
       "To choose a position, which can skip or repeat records, stop all instances and run " +
-      `\`${reset} ${topics.join(" ")} --to POSITION\` with earliest, latest or @TIME.`
+      `\`${reset({ topic: topics, to: "POSITION" })}\` with earliest, latest or @TIME.`
     );
   }
   const lines = lost.map(
     ({ topic, partition, reached, logStart }) =>
       `${topic},${partition},${Math.max(reached ?? 0, logStart)}`,
   );
-  const command = `printf '%s\\n' ${lines.join(" ")} | ${reset} --from-file -`;
+  const command = withInput(lines, reset({ "from-file": "-" }));
   const how = `stop all instances and run \`${command}\``;
   const expired = lost.filter(({ reached, logStart }) => (reached ?? 0) < logStart);
   if (expired.length === 0) return `To keep the state and continue exactly, ${how}.`;

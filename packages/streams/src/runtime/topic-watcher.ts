@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { Admin } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
 import { oncePerTick } from "../waiting.ts";
@@ -71,8 +72,8 @@ export class TopicWatcher {
       "MISSING_TOPIC",
       `Topic "${topic}" was ${change}, so the state and the offsets of app ` +
         `"${this.#context.app}" no longer match it. If the deletion was a mistake, first ` +
-        `restore the topic from a backup. Run \`sordini streams reset ${this.#context.app}\` ` +
-        "before you start the app again.",
+        `restore the topic from a backup. Run ` +
+        `\`${cli("streams reset", [this.#context.app])}\` before you start the app again.`,
     );
   }
 }

@@ -62,9 +62,12 @@ function add(options: Options<typeof flags>): Action {
   return async (admin, warn) => {
     await admin.importAcls(acls);
     for (const mistake of new Set(acls.map(findAclMistake))) if (mistake !== null) warn(mistake);
-    return byResource(acls).map(
-      ([resource, entries]) => `Adding ACLs for resource \`${resource}\`: \n ${entries}`,
-    );
+    return byResource(acls).flatMap(([resource, [first, ...others]]) => [
+      `Adding ACLs for resource \`${resource}\`: `,
+      ` ${first}`,
+      ...others,
+      "",
+    ]);
   };
 }
 
@@ -83,9 +86,11 @@ function list(options: Options<typeof flags>): Action {
   const resources = resourcesOf(options);
   const filters = resources.length === 0 ? [{}] : resources;
   const linesOf = (acls: readonly Acl[]) =>
-    byResource(acls).map(
-      ([resource, entries]) => `Current ACLs for resource \`${resource}\`:\n${entries}`,
-    );
+    byResource(acls).flatMap(([resource, entries]) => [
+      `Current ACLs for resource \`${resource}\`:`,
+      ...entries,
+      "",
+    ]);
   return async (admin) => {
     const acls = (await Promise.all(filters.map((filter) => admin.describeAcls(filter)))).flat();
     if (options.principal.length === 0) return linesOf(acls);
@@ -96,10 +101,10 @@ function list(options: Options<typeof flags>): Action {
   };
 }
 
-function byResource(acls: readonly Acl[]): [resource: string, entries: string][] {
+function byResource(acls: readonly Acl[]): [resource: string, entries: string[]][] {
   return [...Map.groupBy(acls, resourceText)].map(([resource, entries]) => [
     resource,
-    [...new Set(entries.map(entryLine))].join(""),
+    [...new Set(entries.map(entryLine))],
   ]);
 }
 
@@ -113,7 +118,7 @@ function resourceText({ resourceType, resourceName, patternType }: Acl): string 
 function entryLine({ principal, host, operation, permission }: Entry): string {
   return (
     `\t(principal=${principal}, host=${host}, operation=${constantName(operation)}, ` +
-    `permissionType=${constantName(permission)})\n`
+    `permissionType=${constantName(permission)})`
   );
 }
 

@@ -2,6 +2,7 @@ import type { ConsumedBatch, ConsumedRecord, Consumer } from "@sordini/client";
 import type { Context } from "../../context.ts";
 import { Exit, exitCodes, UserError } from "../../errors.ts";
 import { ByteSink } from "../../output/byte-sink.ts";
+import { printable, printableRow } from "../../output/printable.ts";
 import { exceptionText } from "../errors.ts";
 import type { Source } from "./flags.ts";
 import type { Formatter } from "./formatter.ts";
@@ -25,6 +26,7 @@ export class Printer {
   readonly #options: PrinterOptions;
   readonly #sink: ByteSink;
   readonly #stderr: Context["stderr"];
+  readonly #isTerminal: boolean;
   readonly #idle = new AbortController();
   #idleTimer: NodeJS.Timeout | undefined;
   #count = 0;
@@ -33,6 +35,7 @@ export class Printer {
     this.#options = options;
     this.#sink = new ByteSink(stdout);
     this.#stderr = stderr;
+    this.#isTerminal = stdout.isTTY === true;
   }
 
   /** Prints until a limit is reached, and then reports the count. Throws `Exit` if it fails. */
@@ -88,14 +91,15 @@ export class Printer {
   #append(record: ConsumedRecord, batch: ConsumedBatch): UserError | null {
     try {
       for (const piece of this.#options.format(record, batch)) {
-        if (typeof piece === "string") this.#sink.text(piece);
+        if (this.#isTerminal) this.#sink.text(forTerminal(piece));
+        else if (typeof piece === "string") this.#sink.text(piece);
         else this.#sink.bytes(piece);
       }
       return null;
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       const { topic, partition, offset } = record;
-      const reason = `${error.message} (${topic}-${partition} at offset ${offset})`;
+      const reason = `${printable(error.message)} (${topic}-${partition} at offset ${offset})`;
       if (!this.#options.skipsErrors) return new UserError(reason);
       this.#stderr.write(`ERROR Error processing message, skipping this message: ${reason}\n`);
       return null;
@@ -123,4 +127,10 @@ function describeEnd(error: unknown): string {
       ? "org.apache.kafka.common.errors.TimeoutException"
       : exceptionText(error);
   return `ERROR Error processing message, terminating consumer process: ${reason}`;
+}
+
+/** Keeps line breaks and tabs, and escapes the other control characters. */
+function forTerminal(piece: string | Uint8Array): string {
+  const text = typeof piece === "string" ? piece : Buffer.from(piece).toString();
+  return text.split(/\r?\n/).map(printableRow).join("\n");
 }

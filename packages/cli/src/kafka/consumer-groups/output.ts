@@ -1,5 +1,6 @@
 import type { SordiniError } from "@sordini/client";
 import { isSdkError } from "../../errors.ts";
+import { printable } from "../../output/printable.ts";
 import { exceptionText } from "../errors.ts";
 
 /** A column of one of the tool's tables. */
@@ -16,7 +17,7 @@ export interface Column<Row> {
 /** Returns the header and the rows, padded exactly as Kafka's tool pads them. */
 export function tableLines<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string[] {
   const padded = columns.map(({ title, width, grows = false, cell }) => {
-    const cells = rows.map((row) => String(cell(row) ?? "-"));
+    const cells = rows.map((row) => printable(String(cell(row) ?? "-")));
     const fitted = grows ? cells.reduce((max, { length }) => Math.max(max, length), width) : width;
     return [title, ...cells].map((each) => each.padEnd(fitted));
   });

@@ -1,6 +1,7 @@
 import { inHashMapOrder, stringHash } from "@sordini/base";
 import type { Admin, GroupState, StartPosition, TopicPartition } from "@sordini/client";
 import type { Context } from "../../context.ts";
+import { write } from "../../output/byte-sink.ts";
 import { partitionName } from "../../partitions/name.ts";
 import { UsageError } from "../flags.ts";
 import { printLines } from "../tool.ts";
@@ -27,7 +28,9 @@ export async function resetOffsets(admin: Admin, options: GroupFlags, context: C
   const lines = options.export
     ? [...formatCsv(offsets, { hasGroupColumn: options.group.length !== 1 }), ""]
     : ["", ...resetTable(groups, offsets)];
-  await printLines(context.stdout, lines);
+  // An export is read again by `--from-file`, which needs the exact names.
+  if (options.export && !context.stdout.isTTY) await write(context.stdout, `${lines.join("\n")}\n`);
+  else await printLines(context.stdout, lines);
 }
 
 interface Reset {

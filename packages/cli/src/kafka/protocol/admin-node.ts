@@ -9,6 +9,7 @@ import {
 import { apis, type Message } from "@sordini/wire";
 import type { Context } from "../../context.ts";
 import { UserError } from "../../errors.ts";
+import { printable } from "../../output/printable.ts";
 import {
   type ConnectionOptions,
   millisecondsOf,
@@ -64,7 +65,7 @@ export async function withAdminNode<T>(
         const message = `Timed out after ${settings.timeoutMs} ms: ${error.message}`;
         throw new BrokerError("REQUEST_TIMED_OUT", message);
       }
-      if (isFirst) context.stderr.write(`WARN ${error.message}; retrying\n`);
+      if (isFirst) context.stderr.write(`WARN ${printable(error.message)}; retrying\n`);
       await sleep(retryBackoffMs);
     }
   }

@@ -9,7 +9,11 @@ import { matchingTopics } from "./select.ts";
 
 /** Each action returns the lines to print. */
 const actions: Record<Action, (admin: Admin, options: TopicsOptions) => Promise<string[]>> = {
-  list: async (admin, options) => [(await matchingTopics(admin, options)).join("\n")],
+  list: async (admin, options) => {
+    const names = await matchingTopics(admin, options);
+    // Kafka's tool prints an empty line if there is no topic.
+    return names.length === 0 ? [""] : names;
+  },
   describe: describeTopics,
   create: createTopic,
   alter: addPartitions,

@@ -1,9 +1,9 @@
+import type { CliCommand } from "@sordini/base/commands";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChangeName, Input, Output } from "../client/calls.ts";
 import { runChange } from "../client/hooks.ts";
 import type { ApiError } from "../client/http.ts";
-import type { CliCommand } from "../text/cli.ts";
 import { Button } from "./button.tsx";
 import { CodeBlock } from "./code.tsx";
 import { Dialog } from "./dialog.tsx";

@@ -1,4 +1,5 @@
 import { assert } from "@sordini/base";
+import { cli } from "@sordini/base/commands";
 import { SordiniError, type TopicPartition } from "@sordini/client";
 import type { Replay, ReplayRange } from "../../contracts/parts.ts";
 import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../../contracts/task.ts";
@@ -180,7 +181,7 @@ function lostRecords({ topic, partition }: TopicPartition, end: number): Sordini
     "OFFSET_OUT_OF_RANGE",
     `${topic}-${partition} has lost records that the app has read, and ends at offset ${end}, ` +
       "so a replay cannot finish. To keep their effects, stop all instances and run " +
-      `\`sordini group reset APP --topic ${topic}:${partition} --to ${end}\`. ` +
+      `\`${cli("group reset", ["APP"], { topic: `${topic}:${partition}`, to: end })}\`. ` +
       "To compute the results without them, run `sordini streams reset`.",
     { topic, partition },
   );

@@ -1,9 +1,9 @@
+import { cli } from "@sordini/base/commands";
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import { Button, CodeBlock, Dialog, Notice, QueryView } from "../../components/index.ts";
 import { useUrlState } from "../../routing/location.ts";
-import { cli } from "../../text/cli.ts";
 import { formatDateTime } from "../../text/format.ts";
 import { type Content, ContentField } from "../messages/content-field.tsx";
 import { FieldSection } from "../messages/record-content.tsx";

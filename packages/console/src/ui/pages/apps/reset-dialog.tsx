@@ -1,5 +1,5 @@
+import { cli } from "@sordini/base/commands";
 import { CodeBlock, Dialog, Notice } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 
 /** A reset parses all of `<app>-metadata`, which has no size limit, so no broker runs it. */
 export function ResetAppDialog({ app, onClose }: { app: string; onClose: () => void }) {

@@ -1,3 +1,4 @@
+import { cli, type CliFlags } from "@sordini/base/commands";
 import type { BackupSummary } from "@sordini/client";
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
@@ -22,7 +23,6 @@ import {
   Warnings,
 } from "../../components/index.ts";
 import { hrefWith, setUrlParameters, urlParameter } from "../../routing/location.ts";
-import { cli, type CliFlags } from "../../text/cli.ts";
 import {
   formatAge,
   formatBytes,

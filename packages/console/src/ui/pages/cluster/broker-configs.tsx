@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { ConfigEntry } from "@sordini/client";
 import { Pencil } from "lucide-preact";
 import { useState } from "preact/hooks";
@@ -20,7 +21,6 @@ import {
   TextWithCode,
 } from "../../components/index.ts";
 import { useUrlFlag } from "../../routing/location.ts";
-import { cli } from "../../text/cli.ts";
 
 const sources: Readonly<Record<string, string>> = {
   broker: "This broker",

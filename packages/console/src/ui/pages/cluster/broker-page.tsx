@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { BrokerDescription } from "@sordini/client";
 import { SearchX } from "lucide-preact";
 import { useState } from "preact/hooks";
@@ -22,7 +23,6 @@ import {
 } from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
-import { cli } from "../../text/cli.ts";
 import { formatBytes, formatCount, formatNumber, unknownValue } from "../../text/format.ts";
 import { BrokerConfigs } from "./broker-configs.tsx";
 import {

@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
 import { isSordini } from "../../client/features.ts";
@@ -20,7 +21,6 @@ import {
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
-import { cli } from "../../text/cli.ts";
 import { formatBytes, formatCount, formatNumber } from "../../text/format.ts";
 import {
   addressOf,

@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { BrokerDescription, MoveWait, PartitionMove } from "@sordini/client";
 import { ArrowLeftRight, X } from "lucide-preact";
 import { useState } from "preact/hooks";
@@ -18,7 +19,6 @@ import {
   Table,
   textColumn,
 } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 import {
   formatByteRate,
   formatBytes,

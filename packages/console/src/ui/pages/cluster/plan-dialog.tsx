@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type {
   BalancePlan,
   BrokerLoad,
@@ -17,7 +18,6 @@ import {
   Table,
   textColumn,
 } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 import { formatBytes, formatCount, formatNumber, partitionName } from "../../text/format.ts";
 
 export interface PlanDialogProps {

@@ -1,7 +1,7 @@
+import { cli } from "@sordini/base/commands";
 import type { StopObstacle } from "@sordini/client";
 import { useQuery } from "../../client/hooks.ts";
 import { CodeBlock, Notice, QueryView } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 
 /** Says whether a broker or a controller can be stopped now, and otherwise what would break. */
 export function StopCheck({ nodeId }: { nodeId: number }) {

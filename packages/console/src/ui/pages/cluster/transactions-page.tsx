@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { TransactionState } from "@sordini/client";
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
@@ -19,7 +20,6 @@ import {
   type Tone,
 } from "../../components/index.ts";
 import { hrefWith, setUrlParameters, urlParameter, useUrlFlag } from "../../routing/location.ts";
-import { cli } from "../../text/cli.ts";
 import { formatDateTime, formatDuration, partitionName } from "../../text/format.ts";
 import { ClusterLayout, PartitionLink } from "./cluster-layout.tsx";
 

@@ -1,7 +1,7 @@
+import { cli } from "@sordini/base/commands";
 import { ChangeDialog, Notice } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
-import { cli } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
 import { selectionArgument } from "../../text/offsets.ts";
 import { ActiveNotice } from "./active-notice.tsx";

@@ -1,3 +1,4 @@
+import { type CliFlags, cli } from "@sordini/base/commands";
 import type { ResetOffset } from "@sordini/client";
 import { effectOf, explainReset } from "@sordini/model/group-progress";
 import { useState } from "preact/hooks";
@@ -14,7 +15,6 @@ import {
   TextField,
   Waiting,
 } from "../../components/index.ts";
-import { type CliFlags, cli } from "../../text/cli.ts";
 import { formatCount, formatNumber, partitionName } from "../../text/format.ts";
 import {
   parseInteger,

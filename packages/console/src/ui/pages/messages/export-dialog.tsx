@@ -1,3 +1,4 @@
+import { cli, fromFile } from "@sordini/base/commands";
 import { byteOrderMark, type CsvRow, CsvTable } from "@sordini/search/csv";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { type Input, readStream } from "../../client/calls.ts";
@@ -13,7 +14,6 @@ import {
   toast,
   Warnings,
 } from "../../components/index.ts";
-import { cli, fromFile } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
 import { download } from "./download.ts";
 import { collectExport } from "./export-result.ts";

@@ -1,9 +1,9 @@
+import { cli, withInput } from "@sordini/base/commands";
 import { useState } from "preact/hooks";
 import type { Editable } from "../../../api/messages/worker/edit.ts";
 import type { Input } from "../../client/calls.ts";
 import { useDebounced, useQuery } from "../../client/hooks.ts";
 import { ChangeDialog, Dialog, ErrorNotice, Notice, QueryView } from "../../components/index.ts";
-import { cli, withInput } from "../../text/cli.ts";
 import { type Content, ContentField, TooLong } from "./content-field.tsx";
 import {
   describeAudience,

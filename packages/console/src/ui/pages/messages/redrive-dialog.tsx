@@ -1,8 +1,8 @@
+import { cli } from "@sordini/base/commands";
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
 import { useDebounced, useQuery } from "../../client/hooks.ts";
 import { ChangeDialog, Notice, QueryView, TextField } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
 import { useRecipients } from "./recipients.tsx";
 import { openDialog, type View } from "./url-state.ts";

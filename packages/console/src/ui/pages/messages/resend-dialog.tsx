@@ -1,7 +1,7 @@
+import { cli, pipe, withInput } from "@sordini/base/commands";
 import type { Message } from "../../../api/messages/model.ts";
 import type { Input, Output } from "../../client/calls.ts";
 import { ChangeDialog, Notice } from "../../components/index.ts";
-import { cli, pipe, withInput } from "../../text/cli.ts";
 import {
   describeAudience,
   describeStored,

@@ -1,3 +1,4 @@
+import { cli, withInput } from "@sordini/base/commands";
 import { useQuery } from "../../client/hooks.ts";
 import {
   Card,
@@ -10,7 +11,6 @@ import {
   Unknown,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
-import { cli, withInput } from "../../text/cli.ts";
 import { formatNumber, unknownValue } from "../../text/format.ts";
 import { Health } from "./health.tsx";
 import { StuckGroups, UncheckedGroups } from "./stuck-groups.tsx";

@@ -1,8 +1,8 @@
+import { cli } from "@sordini/base/commands";
 import { ChevronsUp, RotateCw, Trash2 } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import type { Input } from "../../client/calls.ts";
 import { ChangeDialog } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 import { outlookOf } from "./outlook.ts";
 
 export type JobAction = Input<"jobs.change">["action"];

@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import { Eraser } from "lucide-preact";
 import { useState } from "preact/hooks";
 import type { Input, Output } from "../../client/calls.ts";
@@ -9,7 +10,6 @@ import {
   ErrorNotice,
   Notice,
 } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
 
 type Scope = Input<"queues.previewPurge">;

@@ -1,8 +1,8 @@
+import { cli } from "@sordini/base/commands";
 import type { QueueName } from "@sordini/client";
 import { Pause, Play, RotateCw } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { Button, ChangeDialog } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
 import { outlookOf } from "./outlook.ts";
 

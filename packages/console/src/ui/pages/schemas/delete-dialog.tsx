@@ -1,6 +1,6 @@
+import { cli } from "@sordini/base/commands";
 import { useState } from "preact/hooks";
 import { ChangeDialog } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 
 export interface DeleteDialogProps {
   readonly subject: string;

@@ -1,7 +1,7 @@
+import { cli } from "@sordini/base/commands";
 import { useState } from "preact/hooks";
 import { useQuery } from "../../client/hooks.ts";
 import { Button, ChangeDialog, Notice, TextWithCode } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 
 /** Says why the registry refuses all changes, if it does. */
 export function ReadOnlyBanner() {

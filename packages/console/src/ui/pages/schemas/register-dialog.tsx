@@ -1,3 +1,4 @@
+import { cli, withInput } from "@sordini/base/commands";
 import { formatSchema, type Schema, type SchemaType, schemaTypes } from "@sordini/model/schemas";
 import { useState } from "preact/hooks";
 import type { Input, Output } from "../../client/calls.ts";
@@ -15,7 +16,6 @@ import {
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
-import { cli, withInput } from "../../text/cli.ts";
 import { typeLabels } from "./labels.ts";
 import { ReferenceFields } from "./reference-fields.tsx";
 

@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { CompatibilityLevel, RegistryMode } from "@sordini/model/schemas";
 import { Pencil } from "lucide-preact";
 import type { ComponentChildren } from "preact";
@@ -13,7 +14,6 @@ import {
   QueryView,
   SelectField,
 } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 import { levelDescriptions, modeDescriptions } from "./labels.ts";
 
 interface Setting<Value> {

@@ -1,3 +1,4 @@
+import { type CliCommand, cli } from "@sordini/base/commands";
 import {
   findResourceMistake,
   type ResourceOperation,
@@ -6,7 +7,6 @@ import {
   toPrincipal,
 } from "@sordini/model/acls";
 import type { Acl } from "@sordini/client";
-import { type CliCommand, cli } from "../../text/cli.ts";
 import { clusterName, resourceFlag } from "./resources.tsx";
 
 /** The fields of the dialog that creates ACLs. */

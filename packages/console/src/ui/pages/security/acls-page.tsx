@@ -1,3 +1,4 @@
+import { type CliCommand, cli } from "@sordini/base/commands";
 import { operationsByType, principalsFor } from "@sordini/model/acls";
 import type { Acl } from "@sordini/client";
 import { Plus, Shield, ShieldOff, Trash2 } from "lucide-preact";
@@ -18,7 +19,6 @@ import {
   textColumn,
 } from "../../components/index.ts";
 import { useUrlState } from "../../routing/location.ts";
-import { type CliCommand, cli } from "../../text/cli.ts";
 import { AccessTest } from "./access-test.tsx";
 import { CreateAclDialog } from "./create-acl-dialog.tsx";
 import {

@@ -1,5 +1,5 @@
+import { type CliCommand, cli } from "@sordini/base/commands";
 import type { QuotaChange, QuotaEntity, QuotaLimits } from "@sordini/client";
-import { type CliCommand, cli } from "../../text/cli.ts";
 import { formatByteRate, formatRate, unknownValue } from "../../text/format.ts";
 
 export interface QuotaKind {

@@ -1,7 +1,7 @@
+import type { CliFlags } from "@sordini/base/commands";
 import { operationsByType, type ResourceType } from "@sordini/model/acls";
 import type { Acl, AclResourceType } from "@sordini/client";
 import { SelectField } from "../../components/index.ts";
-import type { CliFlags } from "../../text/cli.ts";
 
 /** The name that ACLs use for the cluster itself. */
 export const clusterName = "kafka-cluster";

@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import type { UserDescription } from "@sordini/client";
 import { KeyRound, Plus, Trash2, Users } from "lucide-preact";
 import { useState } from "preact/hooks";
@@ -15,7 +16,6 @@ import {
   TextField,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
-import { cli } from "../../text/cli.ts";
 import { SecurityLayout } from "./security-layout.tsx";
 
 const columns: readonly Column<UserDescription>[] = [

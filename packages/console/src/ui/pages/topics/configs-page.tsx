@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import { inUnitOfSetting } from "@sordini/base/units";
 import type { ConfigEntry } from "@sordini/client";
 import { Pencil, RotateCcw } from "lucide-preact";
@@ -20,7 +21,6 @@ import {
 } from "../../components/index.ts";
 import type { ViewProps } from "../../routing/links.ts";
 import { useUrlFlag } from "../../routing/location.ts";
-import { cli } from "../../text/cli.ts";
 import { formatBytes, formatDuration, unknownValue } from "../../text/format.ts";
 import { TopicPage } from "./topic-page.tsx";
 

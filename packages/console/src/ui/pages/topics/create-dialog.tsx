@@ -1,10 +1,10 @@
+import { cli } from "@sordini/base/commands";
 import { Plus, X } from "lucide-preact";
 import { useState } from "preact/hooks";
 import type { Input } from "../../client/calls.ts";
 import { Button, ChangeDialog, FieldRow, TextField } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
-import { cli } from "../../text/cli.ts";
 
 type Config = [key: string, value: string];
 

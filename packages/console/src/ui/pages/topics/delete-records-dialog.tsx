@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
@@ -8,7 +9,6 @@ import {
   SegmentedField,
   TextField,
 } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
 import {
   parsePartitions,

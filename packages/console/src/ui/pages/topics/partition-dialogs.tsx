@@ -1,7 +1,7 @@
+import { cli } from "@sordini/base/commands";
 import { useState } from "preact/hooks";
 import { useQuery } from "../../client/hooks.ts";
 import { ChangeDialog, ErrorNotice, Notice, TextField } from "../../components/index.ts";
-import { cli } from "../../text/cli.ts";
 import { formatCount } from "../../text/format.ts";
 import { parseInteger } from "../../text/offsets.ts";
 import { useFirstTopicId } from "./first-topic-id.ts";

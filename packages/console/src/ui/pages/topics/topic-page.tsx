@@ -1,3 +1,4 @@
+import { cli } from "@sordini/base/commands";
 import { Eraser, Trash2 } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
@@ -6,7 +7,6 @@ import { useQuery } from "../../client/hooks.ts";
 import { Button, ChangeDialog, ErrorNotice, Notice, TopicLayout } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
-import { cli } from "../../text/cli.ts";
 import { DeleteRecordsDialog } from "./delete-records-dialog.tsx";
 import { useFirstTopicId } from "./first-topic-id.ts";
 
