@@ -95,18 +95,15 @@ export class NodeFiles implements Files {
   }
 
   async freeBytes(directory: string): Promise<number> {
-    const { bavail, bsize } = await withFileErrors(directory, () => fs.promises.statfs(directory));
-    return bavail * bsize;
+    return (await spaceOf(directory)).freeBytes;
   }
 
   async totalBytes(directory: string): Promise<number> {
-    const { blocks, bsize } = await withFileErrors(directory, () => fs.promises.statfs(directory));
-    return blocks * bsize;
+    return (await spaceOf(directory)).totalBytes;
   }
 
   async reservedBytes(directory: string): Promise<number> {
-    const stats = await withFileErrors(directory, () => fs.promises.statfs(directory));
-    return Math.max(0, stats.bfree - stats.bavail) * stats.bsize;
+    return (await spaceOf(directory)).reservedBytes;
   }
 
   async syncDirectory(directory: string): Promise<void> {
@@ -323,3 +320,19 @@ const codes: Readonly<Record<string, FileErrorCode>> = {
   ENAMETOOLONG: "ENAMETOOLONG",
   EIO: "EIO",
 };
+
+/**
+ * Returns the sizes that `df` reports. Blocks are counted in units of `frsize`, which Node has since
+ * 26.1. `bsize` is the best size of a transfer, and is 256 times as large on virtiofs.
+ */
+async function spaceOf(
+  directory: string,
+): Promise<Record<"totalBytes" | "freeBytes" | "reservedBytes", number>> {
+  const stats = await withFileErrors(directory, () => fs.promises.statfs(directory));
+  const blockBytes = stats.frsize || stats.bsize;
+  return {
+    totalBytes: stats.blocks * blockBytes,
+    freeBytes: stats.bavail * blockBytes,
+    reservedBytes: Math.max(0, stats.bfree - stats.bavail) * blockBytes,
+  };
+}

@@ -32,8 +32,8 @@ const fullDisk = `
   };
   fs.writev = (...write) => (isTooMuch(...write) ? write.at(-1)(refusal()) : writev(...write));
   fs.promises.statfs = async (path) => {
-    const { bsize, bavail } = await statfs(path);
-    return { bsize, bavail: isFull() ? 0 : bavail };
+    const stats = await statfs(path);
+    return isFull() ? { ...stats, bavail: 0 } : stats;
   };
 `;
 const module = `data:text/javascript;base64,${Buffer.from(fullDisk).toString("base64")}`;

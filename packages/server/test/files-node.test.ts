@@ -7,7 +7,7 @@ import { listProcesses, supports } from "@sordini/platform";
 import type { File } from "@sordini/storage";
 import { runRandomFileOperations, filesContractTests, MemoryFiles } from "@sordini/storage-testing";
 import { assert as check, property, integer, nat } from "fast-check";
-import { afterAll, describe, expect, inject, test } from "vitest";
+import { afterAll, describe, expect, inject, test, vi } from "vitest";
 import { NodeFiles } from "../src/files-node.ts";
 
 const root = await fs.mkdtemp(path.join(os.tmpdir(), "sordini-files-"));
@@ -27,6 +27,22 @@ describe("NodeFiles passes the contract tests of the Files port", () => {
     await expect(run()).resolves.toBeUndefined();
   });
 });
+
+// On virtiofs, `bsize` is the best size of a transfer, and the counts are in units of `frsize`.
+test.each([{ bsize: 1 << 20, frsize: 4096 }, { bsize: 4096 }])(
+  "a disk's size is the one that df reports (%j)",
+  async (units) => {
+    vi.spyOn(fs, "statfs").mockResolvedValue({
+      ...units,
+      blocks: 10,
+      bfree: 5,
+      bavail: 4,
+    } as never);
+    const files = new NodeFiles();
+    const sizes = [files.totalBytes(root), files.freeBytes(root), files.reservedBytes(root)];
+    expect(await Promise.all(sizes)).toEqual([10 * 4096, 4 * 4096, 4096]);
+  },
+);
 
 /** Simulates the files of a process that can be killed, which closes its open files. */
 class KillableFiles extends NodeFiles {
