@@ -29,6 +29,33 @@ test("after a crash, only the records after the snapshot are read", async () => 
   expect(reads).toBe(1);
 });
 
+test("storing snapshots lists the log's directory once, and keeps the latest two", async () => {
+  const files = memoryFiles();
+  const log = await createLog(await openOn(files), logId(0));
+  appendMany(log, 9);
+  await log.storeSnapshot(1, []);
+  using lists = vi.spyOn(files, "list");
+  for (let end = 2; end <= 9; end++) await log.storeSnapshot(end, []);
+  expect(lists).not.toHaveBeenCalled();
+  expect(snapshotEndsIn(files)).toEqual([8, 9]);
+});
+
+test("a snapshot that a truncation has removed does not displace the fallback", async () => {
+  const files = memoryFiles();
+  const log = await createLog(await openOn(files), logId(0));
+  appendMany(log, 9);
+  for (const end of [2, 8]) await log.storeSnapshot(end, []);
+  await log.truncateTo(5);
+  appendMany(log, 4);
+  await log.storeSnapshot(9, []);
+  expect(snapshotEndsIn(files)).toEqual([2, 9]);
+});
+
+function snapshotEndsIn(files: MemoryFiles): number[] {
+  const ends = files.paths().flatMap((path) => /(\d+)\.producers$/.exec(path)?.[1] ?? []);
+  return ends.map(Number).toSorted((a, b) => a - b);
+}
+
 test("a new leader's load does not wait for background work behind a snapshot", async () => {
   const files = memoryFiles();
   const log = await createLog(await openOn(files), logId(0));

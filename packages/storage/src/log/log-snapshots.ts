@@ -38,6 +38,11 @@ export class LogSnapshots {
   readonly #path: string;
   readonly #log: SnapshottedLog;
   readonly #reader: LogReader;
+  /**
+   * The snapshots that `store` has left, or null after any other change, even a failed one. Each
+   * new segment stores a snapshot, and listing the directory costs as much as it has segments.
+   */
+  #storedEnds: readonly Offset[] | null = null;
 
   constructor(
     ports: Pick<StoragePorts, "files" | "timers" | "crc32c">,
@@ -57,8 +62,11 @@ export class LogSnapshots {
     const { logStart, durableEnd } = this.#log;
     if (end <= logStart || end > durableEnd) return;
     const epoch = this.#log.epochs.epochOf(end - 1);
+    const known = this.#storedEnds;
     await this.#write(encodeHeader({ end, epoch }, this.#reader.pointBefore(end)), end, content);
-    await this.#removeOthers(end);
+    const others = (known ?? (await this.#ends())).filter((other) => other !== end);
+    const kept = await this.#removeAllButFallback(others);
+    this.#storedEnds = [end, ...kept].toSorted((a, b) => b - a);
   }
 
   /**
@@ -142,6 +150,7 @@ export class LogSnapshots {
 
   async #write(header: Uint8Array, end: Offset, content: Iterable<Uint8Array>): Promise<void> {
     const { timers, crc32c } = this.#ports;
+    this.#storedEnds = null;
     const chunks = [header];
     let crc = crc32c(header);
     for (const bytes of content) {
@@ -216,19 +225,18 @@ export class LogSnapshots {
   }
 
   async #remove(end: Offset): Promise<void> {
+    this.#storedEnds = null;
     for (const path of this.#pathsOf(end)) await this.#ports.files.remove(path);
   }
 
-  /**
-   * Removes all other snapshots except the latest, which is a fallback in case this one is corrupt.
-   */
-  async #removeOthers(stored: Offset): Promise<void> {
-    const others = (await this.#ends()).filter((end) => end !== stored);
+  /** Keeps and returns the latest of `others`, in case the snapshot just stored becomes corrupt. */
+  async #removeAllButFallback(others: readonly Offset[]): Promise<Offset[]> {
     const isBeyondEnd = (end: Offset) => end > this.#log.writtenEnd;
     const kept = others.filter((end) => !isBeyondEnd(end)).slice(0, snapshotsKeptMax - 1);
     for (const end of others) {
       if (!kept.includes(end)) await this.#remove(end);
     }
+    return kept;
   }
 
   /** Returns the end offsets of all snapshot files, in descending order. */

@@ -40,7 +40,7 @@ export class SegmentFiles {
   readonly #touched = new Set<Offset>();
   /** The latest contiguous bytes written to each segment, up to `ioBytesMin`. */
   readonly #written = new Map<Offset, Piece>();
-  #found: readonly FoundSegment[] = [];
+  readonly #found = new Map<Offset, FoundSegment>();
   /** The files that the cleaner had replaced or not yet finished. */
   readonly #leftovers: string[] = [];
   #hasRemovedData = false;
@@ -84,7 +84,7 @@ export class SegmentFiles {
 
   /** The segments in offset order. */
   get found(): readonly FoundSegment[] {
-    return this.#found;
+    return [...this.#found.values()].sort((a, b) => a.baseOffset - b.baseOffset);
   }
 
   has(baseOffset: Offset): boolean {
@@ -92,7 +92,7 @@ export class SegmentFiles {
   }
 
   sizeOf(baseOffset: Offset): number | undefined {
-    return this.#found.find((found) => found.baseOffset === baseOffset)?.sizeBytes;
+    return this.#found.get(baseOffset)?.sizeBytes;
   }
 
   isShort({ baseOffset, sizeBytes }: FoundSegment): boolean {
@@ -198,7 +198,7 @@ export class SegmentFiles {
     for (const kind of segmentFileKinds) {
       await this.#context.files.remove(segmentPath(this.#path, { ...segment, kind }));
     }
-    this.#found = this.#found.filter((found) => found.baseOffset !== baseOffset);
+    this.#found.delete(baseOffset);
     this.#written.delete(baseOffset);
     this.#touched.delete(baseOffset);
     this.#hasRemovedData = true;
@@ -225,13 +225,11 @@ export class SegmentFiles {
   }
 
   #nameOf(baseOffset: Offset): Pick<FoundSegment, "baseOffset" | "generation"> {
-    const found = this.#found.find((each) => each.baseOffset === baseOffset);
-    return { baseOffset, generation: found?.generation ?? 0 };
+    return { baseOffset, generation: this.#found.get(baseOffset)?.generation ?? 0 };
   }
 
   #put(segment: FoundSegment): void {
-    const others = this.#found.filter(({ baseOffset }) => baseOffset !== segment.baseOffset);
-    this.#found = [...others, segment].sort((a, b) => a.baseOffset - b.baseOffset);
+    this.#found.set(segment.baseOffset, segment);
   }
 
   #noteWritten(baseOffset: Offset, { position, bytes }: Piece): void {
