@@ -186,11 +186,6 @@ function encodeOrClose(
   }
 }
 
-/** Whether the frame, which may be malformed, has the API key of Produce. */
-export function isProduce(frame: Uint8Array): boolean {
-  return frame[0] === 0 && frame[1] === produceKey;
-}
-
 /** Only ApiVersions has a response for a version that is not supported (KIP-511). */
 function refuseVersion({ header }: IncomingRequest, handler: Handler): EncodedResponse {
   const { apiKey, apiVersion, correlationId } = header;

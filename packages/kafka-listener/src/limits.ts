@@ -25,6 +25,10 @@ export const inFlightPauseBytes = 8 << 20;
 export const inFlightBytesMax = 4 * inFlightPauseBytes;
 /** The estimated memory of all decoded requests whose handlers have not ended. */
 export const decodedBytesMax = 256 << 20;
+/** Once those fill their budget, writes and small requests may take this much more. */
+export const decodedReserveBytes = 64 << 20;
+/** A request of this size is small. It fits a heartbeat, or a commit for a hundred partitions. */
+export const smallRequestBytesMax = 4 << 10;
 /** A response up to this size is written at once. It fits the usual fetch of one partition. */
 export const unslicedBytesMax = 1_100_000;
 /** The rest of a larger one is written in slices of at least this size. */

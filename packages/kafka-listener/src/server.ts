@@ -15,10 +15,11 @@ import {
 } from "@sordini/security";
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
 import { BoundMember } from "./connections/bound-member.ts";
+import { isProduce } from "./connections/frames.ts";
 import { ConnectionLogin, type LoginOptions } from "./connections/login.ts";
-import { RequestGate } from "./connections/request-gate.ts";
+import { type DecodedBudgets, RequestGate } from "./connections/request-gate.ts";
 import { SlicedTransport } from "./connections/sliced-transport.ts";
-import { dispatch, isProduce } from "./dispatch.ts";
+import { dispatch } from "./dispatch.ts";
 import { refusingMissingFeatures } from "./feature-operations.ts";
 import { FetchSessions } from "./fetch/fetch-sessions.ts";
 import { FetchSessionCache } from "./fetch/session-cache.ts";
@@ -38,18 +39,16 @@ export interface KafkaServerOptions extends Pick<LoginOptions, "checkIdentity"> 
   readonly idleMsMax: number;
 }
 
-export interface RequestBudgets extends Pick<Budgets, "inFlight"> {
-  /** The memory of decoded requests, which can outlive connections. Its clients are principals. */
-  readonly decoded: Budget;
-}
+export type RequestBudgets = Pick<Budgets, "inFlight"> & DecodedBudgets;
 
 /** Creates the budgets for running requests, which all listeners of a process share. */
 export function createRequestBudgets(): RequestBudgets {
-  const decoded = new Budget({
-    total: limits.decodedBytesMax,
-    principalOf: (principal) => principal,
-    guaranteedFraction: limits.clientFraction,
-  });
+  const byPrincipal = (total: number): Budget =>
+    new Budget({
+      total,
+      principalOf: (principal) => principal,
+      guaranteedFraction: limits.clientFraction,
+    });
   const inFlight = new Budget<object>({
     total: limits.inFlightPauseBytes,
     perClient: limits.inFlightPauseBytes * limits.clientFraction,
@@ -60,7 +59,11 @@ export function createRequestBudgets(): RequestBudgets {
       perClient: limits.inFlightBytesMax / 2,
     },
   });
-  return { inFlight, decoded };
+  return {
+    inFlight,
+    decoded: byPrincipal(limits.decodedBytesMax),
+    decodedReserve: byPrincipal(limits.decodedReserveBytes),
+  };
 }
 
 /** A connection that the server's acceptor has handed over. */
@@ -136,7 +139,7 @@ export class KafkaServer {
     const fetchSessions = new FetchSessions(broker, login, this.#fetchSessionCache);
     const pending = new Set<{ cancel(): void }>();
     const isClosed = (): boolean => !this.#connections.has(served);
-    const gate = new RequestGate(broker, login, budgets.decoded);
+    const gate = new RequestGate(broker, login, budgets);
     const { throttle } = gate;
     const member = new BoundMember();
     const node = { broker, clock, controller: this.#controller, gate };

@@ -1,4 +1,5 @@
 import { MalformedError } from "@sordini/base";
+import { apis } from "@sordini/wire";
 import { frameBytesMin, frameGrowth } from "../limits.ts";
 
 /** The size of the length prefix of each request and response. */
@@ -96,4 +97,9 @@ export class FrameReader {
     this.#frame = larger;
     return larger;
   }
+}
+
+/** Whether the frame, which may be malformed, has the API key of Produce. */
+export function isProduce(frame: Uint8Array): boolean {
+  return frame[0] === 0 && frame[1] === apis.produce.key;
 }

@@ -1,9 +1,21 @@
 import { bounded, type Budget, MalformedError } from "@sordini/base";
 import { type ListenerSupport, Throttle } from "@sordini/broker";
-import { apis, openRequest } from "@sordini/wire";
+import { openRequest } from "@sordini/wire";
+import { smallRequestBytesMax } from "../limits.ts";
+import { isProduce } from "./frames.ts";
 import type { ConnectionLogin } from "./login.ts";
 
 type Broker = Pick<ListenerSupport, "canAccept" | "onceAccepting" | "throttleIfInDebt">;
+
+/** The memory of decoded requests, which can outlive connections. The clients are principals. */
+export interface DecodedBudgets {
+  readonly decoded: Budget;
+  /**
+   * Serves only writes and small requests, and only while `decoded` is full. A few large requests
+   * that wait would otherwise stop all clients of their principal, and without logins every client.
+   */
+  readonly decodedReserve: Budget;
+}
 
 /**
  * Decides whether a connection may start another request. It must wait while the broker holds too
@@ -14,12 +26,14 @@ export class RequestGate {
   readonly throttle = new Throttle();
   readonly #broker: Broker;
   readonly #login: ConnectionLogin;
-  readonly #decoded: Budget;
+  readonly #budgets: DecodedBudgets;
   #hasProduced = false;
-  #cancelWait: (() => void) | null = null;
+  /** The full budgets that made the last `canAccept` refuse. Capacity in one of them suffices. */
+  #fullBudgets: readonly Budget[] | null = null;
+  #cancelWaits: readonly (() => void)[] = [];
 
-  constructor(broker: Broker, login: ConnectionLogin, decoded: Budget) {
-    this.#decoded = decoded;
+  constructor(broker: Broker, login: ConnectionLogin, budgets: DecodedBudgets) {
+    this.#budgets = budgets;
     this.#broker = broker;
     this.#login = login;
   }
@@ -28,17 +42,29 @@ export class RequestGate {
   canAccept(next: Uint8Array | null): boolean {
     if (next !== null && !this.#hasProduced && this.#login.hasLoggedIn) this.#inheritDebt(next);
     const { caller, hasLoggedIn } = this.#login;
+    this.#fullBudgets = null;
     if (this.throttle.isActive || !this.#broker.canAccept(caller)) return false;
-    return next === null || !hasLoggedIn || this.#decoded.hasCapacity(caller.principal);
+    const { decoded, decodedReserve } = this.#budgets;
+    if (next === null || !hasLoggedIn || decoded.hasCapacity(caller.principal)) return true;
+    const mayUseReserve = next.length <= smallRequestBytesMax || isProduce(next);
+    if (mayUseReserve && decodedReserve.hasCapacity(caller.principal)) return true;
+    this.#fullBudgets = mayUseReserve ? [decoded, decodedReserve] : [decoded];
+    return false;
   }
 
-  /** Calls back when `canAccept` may have become true, but never synchronously. */
+  /**
+   * Follows a refusal by `canAccept`. Calls back once when that may have become true, but never
+   * synchronously.
+   */
   onceAccepting(callback: () => void): void {
     const { caller } = this.#login;
-    if (this.throttle.isActive) this.throttle.onceOver(callback);
-    else if (this.#decoded.hasCapacity(caller.principal))
-      this.#broker.onceAccepting(caller, callback);
-    else this.#cancelWait = this.#decoded.onceAvailable(caller.principal, callback);
+    if (this.throttle.isActive) return this.throttle.onceOver(callback);
+    if (this.#fullBudgets === null) return this.#broker.onceAccepting(caller, callback);
+    const wake = (): void => {
+      this.#stopWaiting();
+      callback();
+    };
+    this.#cancelWaits = this.#fullBudgets.map((full) => full.onceAvailable(caller.principal, wake));
   }
 
   /**
@@ -48,15 +74,22 @@ export class RequestGate {
   charge(bytes: number, work: Promise<unknown>): void {
     if (!this.#login.hasLoggedIn) return;
     const { principal } = this.#login.caller;
-    const release = (): void => this.#decoded.release(principal, bytes);
-    this.#decoded.acquire(principal, bytes);
+    const { decoded, decodedReserve } = this.#budgets;
+    const budget = decoded.hasCapacity(principal) ? decoded : decodedReserve;
+    const release = (): void => budget.release(principal, bytes);
+    budget.acquire(principal, bytes);
     work.then(release, release);
   }
 
   /** Called when the connection has closed. */
   close(): void {
     this.throttle.close();
-    this.#cancelWait?.();
+    this.#stopWaiting();
+  }
+
+  #stopWaiting(): void {
+    for (const cancel of this.#cancelWaits) cancel();
+    this.#cancelWaits = [];
   }
 
   /**
@@ -74,7 +107,7 @@ export class RequestGate {
 
 /** Returns null unless the frame has the valid header of a Produce request. */
 function producerClientIdOf(frame: Uint8Array): string | null {
-  if (frame[0] !== 0 || frame[1] !== apis.produce.key) return null;
+  if (!isProduce(frame)) return null;
   try {
     return openRequest(frame).header.clientId ?? "";
   } catch (error) {

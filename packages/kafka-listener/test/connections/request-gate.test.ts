@@ -2,11 +2,11 @@ import { Budget, FairScheduler } from "@sordini/base";
 import type { BrokerApi, Caller, Throttle } from "@sordini/broker";
 import { plaintextIdentity, type SaslLogin, type SaslSession } from "@sordini/security";
 import { apis, encodeRequest } from "@sordini/wire";
-import { expect, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { lengthBytes } from "../../src/connections/frames.ts";
 import { ConnectionLogin } from "../../src/connections/login.ts";
 import { RequestGate } from "../../src/connections/request-gate.ts";
-import { drainingConnectionsMax } from "../../src/limits.ts";
+import { drainingConnectionsMax, smallRequestBytesMax } from "../../src/limits.ts";
 import { createRequestBudgets, KafkaServer } from "../../src/server.ts";
 
 const header = { apiVersion: 9, correlationId: 1, clientId: "app" };
@@ -30,7 +30,7 @@ test("a Produce request right after a SASL login waits for the debt of that user
   };
 
   session.login = { principal: "User:alice", isNode: false };
-  new RequestGate(broker, login, createRequestBudgets().decoded).canAccept(frame);
+  new RequestGate(broker, login, createRequestBudgets()).canAccept(frame);
 
   expect(debtors).toMatchObject([{ principal: "User:alice", clientId: "app" }]);
 });
@@ -67,22 +67,64 @@ test("a client in debt cannot leave any number of closed connections waiting", (
   expect(budgets.received.used).toBe(drainingConnectionsMax * frame.length);
 });
 
-test("S61: connections wait for their user's failed request, unless they close", async () => {
-  const decoded = new Budget({ total: 100, principalOf: (principal) => principal });
-  const login = { hasLoggedIn: true, caller: { principal: "User:a" } } as ConnectionLogin;
-  const broker = { canAccept: () => true, onceAccepting: vi.fn(), throttleIfInDebt: vi.fn() };
-  const connect = () => new RequestGate(broker, login, decoded);
-  const [sender, waiting, closed] = [connect(), connect(), connect()];
-  const { promise, reject } = Promise.withResolvers<void>();
-  sender.charge(80, promise);
-  sender.close();
-  expect(waiting.canAccept(frame)).toBe(false);
+describe("when a user's decoded requests fill its budget", () => {
+  const small = Uint8Array.of(0, apis.heartbeat.key);
+  const large = new Uint8Array(smallRequestBytesMax + 1).fill(apis.fetch.key, 1);
 
-  const woken: string[] = [];
-  closed.onceAccepting(() => woken.push("closed"));
-  waiting.onceAccepting(() => woken.push("waiting"));
-  closed.close();
-  reject(new Error("The request is malformed"));
-  await Promise.allSettled([promise]);
-  expect([woken, decoded.used]).toEqual([["waiting"], 0]);
+  function fullBudget() {
+    const budget = () => new Budget({ total: 100, principalOf: (principal) => principal });
+    const budgets = { decoded: budget(), decodedReserve: budget() };
+    const login = { hasLoggedIn: true, caller: { principal: "User:a" } } as ConnectionLogin;
+    const broker = { canAccept: () => true, onceAccepting: vi.fn(), throttleIfInDebt: vi.fn() };
+    const connect = () => new RequestGate(broker, login, budgets);
+    /** Starts a request on a connection that then closes, and returns a function that fails it. */
+    const abandonRequest = () => {
+      const { promise, reject } = Promise.withResolvers<void>();
+      const sender = connect();
+      sender.charge(80, promise);
+      sender.close();
+      return async () => {
+        reject(new Error("The request is malformed"));
+        await Promise.allSettled([promise]);
+      };
+    };
+    return { budgets, connect, abandonRequest, endFirst: abandonRequest() };
+  }
+
+  test("S61: connections with large requests wait, unless they close", async () => {
+    const { budgets, connect, endFirst } = fullBudget();
+    const [waiting, closed] = [connect(), connect()];
+    expect([waiting.canAccept(large), closed.canAccept(large)]).toEqual([false, false]);
+
+    const woken: string[] = [];
+    closed.onceAccepting(() => woken.push("closed"));
+    waiting.onceAccepting(() => woken.push("waiting"));
+    closed.close();
+    await endFirst();
+    expect([woken, budgets.decoded.used]).toEqual([["waiting"], 0]);
+  });
+
+  test("writes and small requests start until they have filled the reserve", () => {
+    const { connect, abandonRequest } = fullBudget();
+    const starts = () => [frame, small, large].map((next) => connect().canAccept(next));
+    expect(starts()).toEqual([true, true, false]);
+    abandonRequest();
+    expect(starts()).toEqual([false, false, false]);
+  });
+
+  test.each([[[0, 1]], [[1, 0]]])(
+    "either release wakes a small request once (%j)",
+    async (order) => {
+      const { connect, abandonRequest, endFirst } = fullBudget();
+      const ends = [endFirst, abandonRequest()];
+      const [waiting, wake] = [connect(), vi.fn()];
+      expect(waiting.canAccept(small)).toBe(false);
+      waiting.onceAccepting(wake);
+      for (const index of order) {
+        await ends[index]!();
+        expect(wake).toHaveBeenCalledOnce();
+        expect(waiting.canAccept(small)).toBe(true);
+      }
+    },
+  );
 });

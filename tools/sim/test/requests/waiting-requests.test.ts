@@ -35,7 +35,7 @@ test("S61: a request counts against its user until it ends, even after a close",
   };
   const isServed = async (principal: string): Promise<boolean> => {
     logIn(principal);
-    return (await guarded.kafka(apis.metadata, 9, { topics: [] })) !== null;
+    return (await guarded.kafka(apis.findCoordinator, 0, { key: "k".repeat(5_000) })) !== null;
   };
   await guarded.kafka(apis.findCoordinator, 0, { key: groupId });
   await guarded.pass(2_000);
@@ -48,6 +48,12 @@ test("S61: a request counts against its user until it ends, even after a close",
     await guarded.abandon(apis.syncGroup, 0, { groupId, generationId, memberId, assignments });
   }
   expect([await isServed("User:a"), await isServed("User:b")]).toEqual([false, true]);
+
+  // The user's small requests and its writes still start.
+  logIn("User:a");
+  expect(await guarded.kafka(apis.metadata, 9, { topics: [] })).not.toBeNull();
+  const topicData = Array.from({ length: 1_000 }, (_, i) => ({ name: `t${i}`, partitionData: [] }));
+  expect(await guarded.kafka(apis.produce, 9, { acks: 1, timeoutMs: 0, topicData })).not.toBeNull();
 
   const sync = { groupId, generationId, memberId: leaderId };
   expect(await guarded.kafka(apis.syncGroup, 0, sync)).toMatchObject({ errorCode: 0 });
