@@ -22,6 +22,19 @@ test("a new version reaches each workspace in the lock file, and no library", ()
   );
 });
 
+test("an installation from git gets every product, and the pinned native modules", () => {
+  const { dependencies, optionalDependencies } = JSON.parse(
+    readFileSync(join(root, "package.json"), "utf8"),
+  ) as Record<string, Record<string, string>>;
+  const linked = Object.values(dependencies!).map(
+    (specifier) => readManifest(join(root, specifier.replace("file:", ""))).name,
+  );
+  expect(linked).toEqual(Object.keys(dependencies!));
+  expect(linked.toSorted()).toEqual(products.map(({ name }) => name).toSorted());
+  const pinned = readManifest(join(root, "packages/compression")).optionalDependencies;
+  expect(optionalDependencies).toEqual(pinned);
+});
+
 test("the changelog has a section for the version", () => {
   expect(readFileSync(join(root, "CHANGELOG.md"), "utf8")).toContain(`\n## ${version}\n`);
 });

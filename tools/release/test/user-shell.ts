@@ -1,4 +1,5 @@
-import { execFile, spawnSync } from "node:child_process";
+import { execFile, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { expect } from "vitest";
@@ -58,6 +59,24 @@ export class UserShell {
         error === null ? resolve() : reject(new Error(`${error.message}\nstdout: ${stdout}`)),
       );
     });
+  }
+
+  /** Starts a command that runs until it is disposed. `printed` waits for a match's first group. */
+  start(command: string, ...args: string[]) {
+    const child = spawn(command, args, { cwd: this.#directory, env: this.#environment });
+    const closed = once(child, "close");
+    let output = "";
+    for (const each of [child.stdout, child.stderr]) each.on("data", (data) => (output += data));
+    return {
+      async printed(pattern: RegExp): Promise<string> {
+        await expect.poll(() => output).toMatch(pattern);
+        return pattern.exec(output)![1]!;
+      },
+      async [Symbol.asyncDispose]() {
+        child.kill();
+        await closed;
+      },
+    };
   }
 
   /** Runs a command and returns its stdout. Throws if it fails or writes to stderr. */
