@@ -21,6 +21,8 @@ jobs:
         part:
           - audit
           - tests
+          - oldest-node
+          - newest-node
           - simulator
           - planted-bugs
           - chaos

@@ -16,6 +16,8 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npm run task test:monitoring" },
     { command: "npm run task test:postgres" },
   ],
+  "oldest-node": suiteOn("oldest"),
+  "newest-node": suiteOn("newest"),
   simulator: [
     { command: "npm run sim -- --minutes 60" },
     { command: "npm run sim -- --minutes 20 --profile log --branches loss" },
@@ -70,6 +72,13 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
 };
 
 process.exitCode = await main(process.argv.slice(2));
+
+/** Returns the steps that run the tests of `.ci/run` on another Node than the pinned one. */
+function suiteOn(node: "oldest" | "newest"): Step[] {
+  return ["--project=!tidy", "--mode full"].map((selection) => ({
+    command: `npm run task test:node -- ${node} ${selection}`,
+  }));
+}
 
 async function main(args: readonly string[]): Promise<number> {
   const names = Object.keys(parts);

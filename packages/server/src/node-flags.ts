@@ -35,7 +35,7 @@ export function tuneProcess(): void {
  * live size, so that the peak of a program that streams data would depend on how long it runs.
  */
 export function limitHeapGrowth(): void {
-  if (runtimeSupports.nodeFlags) setFlagsFromString("--heap-growing-percent=100");
+  if (needsTuning) setFlagsFromString("--heap-growing-percent=100");
 }
 
 /** The built-in modules that every server needs and that are slow to compile. */
