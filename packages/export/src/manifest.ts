@@ -21,7 +21,8 @@ export async function openManifest(admin: Admin, target: Target): Promise<Manife
   const { clusterId } = await admin.describeCluster();
   const { topicId } = await describeTopic(admin, topic);
   // This comes first, because another exporter writes the manifest before its first file.
-  const hasFiles = await destination.hasFile();
+  // An export that has begun skips the listing, which would pass every file that was deleted.
+  const hasFiles = (await destination.read(manifestName)) === null && (await destination.hasFile());
   await checkConditionalCreate(destination);
   const manifest = await readDocument(destination, manifestName, manifestSchema);
   if (manifest === null) {

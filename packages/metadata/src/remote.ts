@@ -18,7 +18,10 @@ export interface StoreState {
   readonly token: Uuid;
   /** The broker that has announced the generation. */
   readonly writerId: NodeId;
-  /** The first generation since the store was last adopted, moved, rolled back or emptied. */
+  /**
+   * The first generation since the store was last adopted, moved, rolled back or emptied, or 1 if
+   * none of that has happened.
+   */
   readonly validFrom: number;
   /** When the newest backup was created, and how many problems it has. */
   readonly backupAtMs: Millis | null;

@@ -7,7 +7,7 @@ import { describe, expect, test } from "vitest";
 import type { RemoteContext } from "../src/context.ts";
 import { objectStorageOf } from "../src/feature.ts";
 import { listBackups, listClusterIds } from "../src/format/index.ts";
-import { standingOf } from "../src/ownership/generations.ts";
+import { nextGenerationOf, standingOf } from "../src/ownership/generations.ts";
 import { StoreOwnership } from "../src/ownership/store-ownership.ts";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
 import { remoteOf, withStore } from "./with-store.ts";
@@ -109,7 +109,7 @@ describe("another cluster with the same id (I97)", () => {
 
   test("a running original wins against a fresh clone, without any backup", async () => {
     const { time, leader, state, clone, finish, statusOf } = await start();
-    await time.until(() => state().generation === 3);
+    await time.until(() => state().generation === nextGenerationOf(null, []) + 2);
     await time.advance(50);
     // The clone's second check comes before the original's next one.
     const limits = { ...remoteOf(leader()).context.limits, ownershipCheckMs: 700 };
@@ -342,7 +342,7 @@ test("clusters are found without listing all of their objects", async () => {
   let calls = 0;
   store.onCall = () => void calls++;
   expect(await listClusterIds({ store, crc32c })).toEqual(["a-b", "a", "a0"]);
-  expect(calls).toBe(5);
+  expect(calls).toBe(10);
 });
 
 test.each(["lacks", "cannot reach"])("a broker that %s the store is replaced", async (how) => {

@@ -29,6 +29,7 @@ function fileStore() {
 
 async function s3Store(listener: RequestListener) {
   vi.stubEnv("AWS_PROFILE", undefined);
+  vi.stubEnv("AWS_EC2_METADATA_DISABLED", "true");
   vi.stubEnv("AWS_ACCESS_KEY_ID", "test");
   vi.stubEnv("AWS_SECRET_ACCESS_KEY", "test");
   const server = createServer(listener).listen(0, "127.0.0.1");
@@ -45,6 +46,8 @@ test.each([
   ["file:backups", "absolute path"],
   ["s3://minio:9000/bucket", "begin with the bucket"],
   ["s3://bucket/a//b", "single slashes"],
+  ["s3://bucket--euw1-az1--x-s3/a", "Use a general purpose bucket"],
+  ["s3://point--euw1-az1--xa-s3", "Use a general purpose bucket"],
   ["s3://bucket?regoin=eu", 'unknown parameter "regoin"'],
   ["s3://bucket?endpoint=minio:9000", "https://HOST:PORT"],
   ["s3://id:hunter2/x@bucket", "must not contain credentials"],
@@ -88,6 +91,13 @@ describe("file:", () => {
     await failsWith(store.get("a", options), "misconfigured", text);
     await failsWith(store.list("", options), "misconfigured", text);
     await failsWith(store.delete("a", options), "misconfigured", text);
+  });
+
+  test("a file that is too large is not read", async () => {
+    const { root, store } = fileStore();
+    await store.put("a", [], options);
+    fs.truncateSync(join(root, "a"), 2 ** 29);
+    await failsWith(store.get("a", options), "corrupt", "more than the 500 MiB");
   });
 
   test("stale temporary files and empty directories are removed", async () => {
@@ -157,6 +167,18 @@ describe("s3:", () => {
       await failsWith(store.get("a", { timeoutMs: 150 }), "unavailable", "timed out");
     }
     await Promise.all(closed);
+  });
+
+  test("a response that is too large is refused before its end", async () => {
+    const closed: Promise<unknown>[] = [];
+    const store = await s3Store(({ url }, response) => {
+      closed.push(once(response, "close"));
+      if (url?.includes("list-type")) response.write(Buffer.alloc(17 * 1024 ** 2));
+      else response.writeHead(200, { "content-length": 2 ** 40 }).write("x");
+    });
+    await failsWith(store.get("a", options), "corrupt", "more than the 500 MiB");
+    await failsWith(store.list("", options), "misconfigured", "more than 16 MiB");
+    expect(await Promise.all(closed)).toHaveLength(2);
   });
 
   test("an ordinary web server is not mistaken for an empty bucket", async () => {

@@ -145,7 +145,7 @@ async function objectStoreFor({ data, objectStore }: Options): Promise<boolean |
   const { openObjectStore } = await import("@sordini/server/object-store");
   const { callOptionsFor } = await import("@sordini/object-storage");
   try {
-    await openObjectStore(objectStore).list("", callOptionsFor());
+    await openObjectStore(objectStore).list("", { ...callOptionsFor(), isShallow: true });
     return objectStore;
   } catch (cause) {
     throw new UserError((cause as Error).message, { cause });

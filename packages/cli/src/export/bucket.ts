@@ -1,7 +1,12 @@
 import * as s3 from "@aws-sdk/client-s3";
 import { abortable } from "@sordini/base";
 import { type Destination, ExportError, type StagedFile, type Upload } from "@sordini/export";
-import { callOptionsFor, ObjectStoreError } from "@sordini/object-storage";
+import {
+  callOptionsFor,
+  listAll,
+  type ObjectStore,
+  ObjectStoreError,
+} from "@sordini/object-storage";
 import type { S3Location } from "@sordini/server/object-store/location";
 import { S3Driver } from "@sordini/server/object-store/s3";
 
@@ -104,21 +109,36 @@ export class BucketDestination implements Destination {
 
   async listStaged(name = ""): Promise<StagedFile[]> {
     const { Bucket, Key: root } = this.#keyOf("files", "");
-    // One page is enough, because the next call finds the rest.
-    const command = new s3.ListMultipartUploadsCommand({ Bucket, Prefix: root + name });
-    const output = await this.#send(command);
-    return (output?.Uploads ?? []).map(({ Key = "", UploadId = "" }) => ({
-      name: Key.slice(root.length),
-      id: UploadId,
-    }));
+    const files: StagedFile[] = [];
+    for (let position: Partial<s3.ListMultipartUploadsRequest> = {}; ;) {
+      const input = { ...position, Bucket, Prefix: root + name };
+      const output = await this.#send(new s3.ListMultipartUploadsCommand(input));
+      for (const { Key = "", UploadId = "" } of output?.Uploads ?? []) {
+        files.push({ name: Key.slice(root.length), id: UploadId });
+      }
+      if (output?.IsTruncated !== true) return files;
+      const { NextKeyMarker: KeyMarker, NextUploadIdMarker: UploadIdMarker } = output;
+      const isStuck =
+        KeyMarker === position.KeyMarker && UploadIdMarker === position.UploadIdMarker;
+      const next = this.#required(isStuck ? undefined : KeyMarker, "the next page of its uploads");
+      position = { KeyMarker: next, UploadIdMarker };
+    }
   }
 
   async hasFile(name = ""): Promise<boolean> {
-    const prefix = `${this.#options.areas.files}/${name}`;
-    const page = await this.#call({}, ({ abortSignal }) =>
-      this.#driver.list(prefix, "", abortSignal),
-    );
-    return page !== null && page.objects.length > 0;
+    const list: ObjectStore["list"] = async (prefix, options) => {
+      const page = await this.#call({}, ({ abortSignal }) =>
+        this.#driver.list(prefix, options, abortSignal),
+      );
+      return page ?? { objects: [], hasMore: false };
+    };
+    try {
+      const { done } = await listAll({ list }, `${this.#options.areas.files}/${name}`).next();
+      return done !== true;
+    } catch (cause) {
+      if (!(cause instanceof ObjectStoreError)) throw cause;
+      throw new ExportError(`Cannot export to ${this.paths.files}: ${cause.message}`, { cause });
+    }
   }
 
   #keyOf(area: keyof Destination["paths"], name: string) {
@@ -161,8 +181,7 @@ export class BucketDestination implements Destination {
       if (timeout.aborted) {
         throw new ExportError(`${this.paths.files} does not respond`, { isTransient: true });
       }
-      const { kind, message } =
-        error instanceof ObjectStoreError ? error : this.#driver.explain(error);
+      const { kind, message } = this.#driver.explain(error);
       const isTransient = kind === "unavailable" && error.name !== "NotImplemented";
       throw new ExportError(`Cannot export to ${this.paths.files}: ${message}`, {
         cause,

@@ -6,6 +6,7 @@ import type { AddressInfo } from "node:net";
 import { basename, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import * as s3 from "@aws-sdk/client-s3";
+import { listPage } from "@sordini/storage-testing";
 import { onTestFinished, vi } from "vitest";
 
 export const credentials = { accessKeyId: "exporter", secretAccessKey: "hunter2-hunter2" };
@@ -63,16 +64,21 @@ export function s3Error(status: number, code: string): S3Response {
   return { status, body: `<Error><Code>${code}</Code><Message>${code}</Message></Error>` };
 }
 
-/** The part of S3 that an export uses, with the one bucket `lake`. */
+/** The most objects, uploads or delete markers that a page of a listing covers. */
+const pageLength = 1000;
+
+/** The part of S3 that Sordini uses, with the one bucket `lake`, which has versioning. */
 export class MemoryS3 {
   readonly objects = new Map<string, Buffer>();
+  readonly deleteMarkers = new Set<string>();
   readonly uploads = new Map<string, { readonly key: string; readonly parts: Buffer[] }>();
 
   readonly handle: S3Handler = async (request) => {
     const { pathname, searchParams } = new URL(request.url, "http://127.0.0.1");
     const [, bucket, key = ""] = /^\/([^/]+)\/?(.*)/.exec(decodeURIComponent(pathname)) ?? [];
     if (bucket !== "lake") return s3Error(404, "NoSuchBucket");
-    if (key === "") return this.#list(searchParams);
+    if (key === "" && searchParams.has("uploads")) return this.#listUploads(searchParams);
+    if (key === "") return this.#listObjects(searchParams);
     if (searchParams.has("uploadId")) return this.#continueUpload(request, searchParams);
     if (request.method === "POST") {
       const id = randomUUID();
@@ -83,7 +89,7 @@ export class MemoryS3 {
     if (request.method === "GET") return body ? { status: 200, body } : s3Error(404, "NoSuchKey");
     if (body && request.headers["if-none-match"]) return s3Error(412, "PreconditionFailed");
     if (request.method === "PUT") this.objects.set(key, request.body);
-    else this.objects.delete(key);
+    else if (this.objects.delete(key)) this.deleteMarkers.add(key);
     return { status: 200 };
   };
 
@@ -103,16 +109,45 @@ export class MemoryS3 {
     return { status: 200, body: "<Result></Result>" };
   }
 
-  #list(parameters: URLSearchParams): S3Response {
-    const entries = parameters.has("uploads")
-      ? [...this.uploads].map(([id, { key }]) => ({ key, tag: "Upload", id }))
-      : [...this.objects.keys()].sort().map((key) => ({ key, tag: "Contents", id: "" }));
-    const items = entries
-      .filter(({ key }) => key.startsWith(parameters.get("prefix") ?? ""))
-      .map(({ key, tag, id }) => `<${tag}><Key>${key}</Key><UploadId>${id}</UploadId></${tag}>`);
-    const body = `<Result><IsTruncated>false</IsTruncated>${items.join("")}</Result>`;
-    return { status: 200, body };
+  #listObjects(parameters: URLSearchParams): S3Response {
+    const { objects, deleteMarkers } = this;
+    const bucket = { objects, deleteMarkers, pageLength, markersPerPage: pageLength };
+    const { page } = listPage(bucket, parameters.get("prefix") ?? "", {
+      after: parameters.get("start-after") ?? "",
+      continuation: atob(parameters.get("continuation-token") ?? ""),
+      limit: Number(parameters.get("max-keys") ?? pageLength),
+      isShallow: parameters.has("delimiter"),
+    });
+    const items = page.objects.map(({ name, sizeBytes }) =>
+      objects.has(name)
+        ? xml({ Contents: xml({ Key: name, Size: sizeBytes }) })
+        : xml({ CommonPrefixes: xml({ Prefix: name }) }),
+    );
+    const next = page.hasMore && { NextContinuationToken: btoa(page.continuation ?? "") };
+    const Result = xml({ IsTruncated: page.hasMore, ...next }) + items.join("");
+    return { status: 200, body: xml({ Result }) };
   }
+
+  #listUploads(parameters: URLSearchParams): S3Response {
+    const orderOf = (key: string | null, id: string | null) => `${key ?? ""} ${id ?? ""}`;
+    const after = orderOf(parameters.get("key-marker"), parameters.get("upload-id-marker"));
+    const all = [...this.uploads]
+      .map(([id, { key }]) => ({ key, id, order: orderOf(key, id) }))
+      .filter(({ key, order }) => key.startsWith(parameters.get("prefix") ?? "") && order > after)
+      .sort((a, b) => (a.order < b.order ? -1 : 1));
+    const page = all.slice(0, pageLength);
+    const items = page.map(({ key, id }) => xml({ Upload: xml({ Key: key, UploadId: id }) }));
+    const last = page.at(-1);
+    const next = last && { NextKeyMarker: last.key, NextUploadIdMarker: last.id };
+    const Result = xml({ IsTruncated: all.length > pageLength, ...next }) + items.join("");
+    return { status: 200, body: xml({ Result }) };
+  }
+}
+
+function xml(elements: Record<string, string | number | boolean>): string {
+  return Object.entries(elements)
+    .map(([tag, content]) => `<${tag}>${content}</${tag}>`)
+    .join("");
 }
 
 /** Returns a client for the test itself. Call `useTestCredentials` first. */
@@ -127,13 +162,13 @@ export async function moveObjects(
   client: s3.S3Client,
   { bucket = "lake", prefix, to }: { bucket?: string; prefix: string; to: string },
 ): Promise<void> {
-  const list = new s3.ListObjectsV2Command({ Bucket: bucket, Prefix: prefix });
-  const { Contents = [], IsTruncated } = await client.send(list);
-  for (const { Key = "" } of Contents) {
-    const { Body } = await client.send(new s3.GetObjectCommand({ Bucket: bucket, Key }));
-    const bytes = (await Body?.transformToByteArray()) ?? "";
-    fs.writeFileSync(join(to, `${fs.readdirSync(to).length}-${basename(Key)}`), bytes);
-    await client.send(new s3.DeleteObjectCommand({ Bucket: bucket, Key }));
+  const pages = s3.paginateListObjectsV2({ client }, { Bucket: bucket, Prefix: prefix });
+  for await (const { Contents = [] } of pages) {
+    for (const { Key = "" } of Contents) {
+      const { Body } = await client.send(new s3.GetObjectCommand({ Bucket: bucket, Key }));
+      const bytes = (await Body?.transformToByteArray()) ?? "";
+      fs.writeFileSync(join(to, `${fs.readdirSync(to).length}-${basename(Key)}`), bytes);
+      await client.send(new s3.DeleteObjectCommand({ Bucket: bucket, Key }));
+    }
   }
-  if (IsTruncated) await moveObjects(client, { bucket, prefix, to });
 }

@@ -4,6 +4,7 @@ import type { BackupSummary } from "@sordini/model";
 import {
   type BackupGap,
   backupNamesOf,
+  getOldestBackupMs,
   listBackups,
   newBackupId,
   putDocument,
@@ -133,13 +134,14 @@ export class Backups {
     const { view, clock, remote, limits, rng, log } = context;
     const { clusterId } = view;
     await remote.ownership.advance();
+    const oldestMs = await getOldestBackupMs(context, clusterId);
     const { storeId, validFrom, backupAtMs } = view.image.remote.state ?? {};
     const isSameStore = (state: StoreState | null) =>
       state?.storeId === storeId && state?.validFrom === validFrom;
     const startMs = clock.monotonicMs();
     // Ids keep their order even if this broker's clock is wrong.
     const nowMs = Math.floor(clock.confirmedTime()?.earliestMs ?? clock.wallMs());
-    const createdAtMs = Math.max(nowMs, (backupAtMs ?? 0) + 1);
+    const createdAtMs = Math.max(nowMs, (backupAtMs ?? 0) + 1, oldestMs + 1);
     const captured = {
       ...(await capture({ ...context, onlyTopics }, this.#outages)),
       isPartial: onlyTopics && true,

@@ -10,6 +10,7 @@ import {
   iterateBackupEntries,
   listPins,
   type LossReport,
+  noteOldestBackup,
   pinNameOf,
   withLosses,
 } from "../format/index.ts";
@@ -52,7 +53,8 @@ export class BackupExpiry {
     // original.
     const readyAtMs = this.#startedAtMs + Math.min(retentionMs, 2 * limits.ownershipCheckMs);
     if (!ownership.isResponsible || clock.monotonicMs() < readyAtMs) return;
-    const expired = (await this.#findCandidates()).filter((each) => this.#hasExpired(each, false));
+    const { candidates, oldest } = await this.#findCandidates();
+    const expired = candidates.filter((each) => this.#hasExpired(each, false));
     // The check also brings the metadata up to date, in which the retention may have been raised.
     while (expired.length > 0 && (await ownership.mayDelete())) {
       const pinned = new Set<string>();
@@ -72,6 +74,8 @@ export class BackupExpiry {
         await store.delete(document, callOptionsFor());
       }
     }
+    if (oldest !== undefined && ownership.isResponsible)
+      await noteOldestBackup(this.#context, oldest);
   }
 
   get #nowMs(): Millis {
@@ -103,13 +107,18 @@ export class BackupExpiry {
     return action === "delete";
   }
 
-  /** Returns the backups, oldest first, up to the first complete one within the retention. */
-  async #findCandidates(): Promise<Candidate[]> {
+  /**
+   * Returns the backups, oldest first, up to the first complete one within the retention. If all
+   * are within the retention, it returns only `oldest`.
+   */
+  async #findCandidates(): Promise<{ candidates: Candidate[]; oldest: BackupEntry | undefined }> {
     const { clusterId } = this.#context.view;
     const keptFromMs = this.#nowMs - this.#seen.retentionMs;
     const found: Omit<Candidate, "successor">[] = [];
     let report: LossReport | undefined;
+    let oldest: BackupEntry | undefined;
     for await (const entry of iterateBackupEntries(this.#context, clusterId)) {
+      oldest ??= entry;
       const isKept = entry.createdAtMs >= keptFromMs;
       if (isKept && found.length === 0) break;
       report ??= await getLossReport(this.#context, clusterId);
@@ -124,10 +133,11 @@ export class BackupExpiry {
     this.#summaries = new Map([...this.#summaries].filter(([id]) => ids.has(id)));
     const lastComplete = found.findLastIndex(({ state }) => state === "complete");
     const lastIncomplete = found.findLastIndex(({ state }) => state === "incomplete");
-    return found.map((backup, index) => {
+    const candidates = found.map((backup, index): Candidate => {
       if (index < lastComplete) return { ...backup, successor: "complete" };
       return { ...backup, successor: index < lastIncomplete ? "incomplete" : "none" };
     });
+    return { candidates, oldest };
   }
 
   async #summaryOf(entry: BackupEntry): Promise<BackupSummary | null> {

@@ -17,6 +17,7 @@ import {
   type ObjectStore,
   partitionPrefixOf,
   putLossReport,
+  scanOptions,
   topicsPrefixOf,
   withRetries,
 } from "../format/index.ts";
@@ -158,7 +159,7 @@ export class Pass {
     const list: ObjectStore["list"] = (...call) =>
       withRetries({ timers }, () => store.list(...call));
     let current: ListedPartition | undefined;
-    for await (const object of listAll({ list }, topicsPrefixOf(view.clusterId))) {
+    for await (const object of listAll({ list }, topicsPrefixOf(view.clusterId), scanOptions)) {
       const [, prefix, topicId = "", partition] = namePattern.exec(object.name) ?? [];
       if (prefix === undefined) continue;
       if (current?.inventory.source.prefix !== prefix) {

@@ -4,10 +4,11 @@
 import { type Millis, type Rng, type Uuid, startInParallel } from "@sordini/base";
 import type { BackupSummary } from "@sordini/model";
 import { type Backup, backupSchema, backupSummarySchema } from "./backup.ts";
+import { type BackupListOptions, backupTimeOf, listBackupObjects } from "./backup-listing.ts";
 import { getDocument, type ReadPorts } from "./documents.ts";
 import { getLossReport, withLosses } from "./loss-report.ts";
 import { backupsPrefixOf } from "./names.ts";
-import { listAll, ObjectStoreError } from "./object-store.ts";
+import { ObjectStoreError } from "./object-store.ts";
 
 export interface BackupRef extends Pick<Backup, "clusterId" | "id"> {
   /** The listed size of the document, which decides how long its download may take. */
@@ -29,8 +30,7 @@ const concurrentReadsMax = 16;
 
 /** Returns an unused id. Ids sort by time. */
 export function newBackupId(createdAtMs: Millis, rng: Rng): string {
-  const time = String(createdAtMs).padStart(13, "0");
-  return `${time}-${rng.uint32().toString(16).padStart(8, "0")}`;
+  return `${backupTimeOf(createdAtMs)}-${rng.uint32().toString(16).padStart(8, "0")}`;
 }
 
 /** Returns the full names of a backup's two objects. */
@@ -40,9 +40,13 @@ export function backupNamesOf({ clusterId, id }: BackupRef) {
 }
 
 /** Lists a cluster's backups, oldest first, including unfinished ones. It downloads nothing. */
-export async function listBackupEntries(ports: ReadPorts, clusterId: Uuid): Promise<BackupEntry[]> {
+export async function listBackupEntries(
+  ports: ReadPorts,
+  clusterId: Uuid,
+  options: BackupListOptions = {},
+): Promise<BackupEntry[]> {
   const entries: BackupEntry[] = [];
-  for await (const entry of iterateBackupEntries(ports, clusterId)) entries.push(entry);
+  for await (const entry of iterateBackupEntries(ports, clusterId, options)) entries.push(entry);
   return entries;
 }
 
@@ -50,10 +54,12 @@ export async function listBackupEntries(ports: ReadPorts, clusterId: Uuid): Prom
 export async function* iterateBackupEntries(
   ports: ReadPorts,
   clusterId: Uuid,
+  options: BackupListOptions = {},
 ): AsyncGenerator<BackupEntry> {
   const prefix = backupsPrefixOf(clusterId);
   let entry: BackupEntry | undefined;
-  for await (const { name, sizeBytes: documentBytes } of listAll(ports.store, prefix)) {
+  const objects = listBackupObjects(ports, clusterId, options);
+  for await (const { name, sizeBytes: documentBytes } of objects) {
     const [, id, kind] = namePattern.exec(name.slice(prefix.length)) ?? [];
     if (id === undefined) continue;
     const hasSummary = kind === "done";

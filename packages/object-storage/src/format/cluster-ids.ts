@@ -1,22 +1,19 @@
+import { listBackupObjects } from "./backup-listing.ts";
 import type { ReadPorts } from "./documents.ts";
-import { callOptionsFor } from "./object-store.ts";
+import { listAll } from "./object-store.ts";
 
 /**
- * Lists the clusters that have backups in a store. It reads at most one page for each top-level
- * directory, and relies on no index object that could be lost. Rejects with an ObjectStoreError.
+ * Lists the clusters that have backups in a store. It relies on no index object that could be lost.
+ * Rejects with an ObjectStoreError.
  */
-export async function listClusterIds({ store }: ReadPorts): Promise<string[]> {
-  const ids = new Set<string>();
-  for (let after = ""; ;) {
-    const { objects, hasMore } = await store.list("", { ...callOptionsFor(), after });
-    for (const { name } of objects) {
-      // A cluster's backups sort before its other objects.
-      const [, id] = /^([^/]+)\/backups\//.exec(name) ?? [];
-      if (id !== undefined) ids.add(id);
-    }
-    if (!hasMore) return [...ids];
-    const last = objects.at(-1)?.name ?? after;
-    const directoryEnd = last.replace(/\/.*/s, "/~");
-    after = directoryEnd > last ? directoryEnd : last;
+export async function listClusterIds(ports: ReadPorts): Promise<string[]> {
+  const ids: string[] = [];
+  for await (const { name } of listAll(ports.store, "", { isShallow: true })) {
+    // The store may also have directories of other programs, whose names the port refuses.
+    const [, id] = /^([^.\\/][^\\/]*)\/$/.exec(name) ?? [];
+    if (id === undefined) continue;
+    const { done } = await listBackupObjects(ports, id, { limit: 1 }).next();
+    if (done !== true) ids.push(id);
   }
+  return ids;
 }

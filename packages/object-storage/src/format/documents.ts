@@ -3,7 +3,12 @@
 
 import { type Crc32c, joinBytes, utf8Decode, utf8Encode } from "@sordini/base";
 import * as v from "valibot";
-import { callOptionsFor, type ObjectStore, ObjectStoreError } from "./object-store.ts";
+import {
+  callOptionsFor,
+  type ObjectStore,
+  ObjectStoreError,
+  readBytesMax,
+} from "./object-store.ts";
 
 /** What is needed to read from a store. */
 export interface ReadPorts {
@@ -49,12 +54,16 @@ export function decodeDocument<T>(
 }
 
 /** Stores a value as a document. Rejects with an ObjectStoreError. */
-export function putDocument(
+export async function putDocument(
   { store, crc32c }: WritePorts,
   name: string,
   value: object,
 ): Promise<void> {
   const bytes = encodeDocument(value, { name, crc32c });
+  if (bytes.length > readBytesMax) {
+    const problem = `it has ${bytes.length} bytes, and at most ${readBytesMax} can be read back`;
+    throw new ObjectStoreError("misconfigured", `Cannot store ${name}: ${problem}`);
+  }
   return store.put(name, [bytes], callOptionsFor(bytes.length));
 }
 

@@ -1,4 +1,5 @@
 export * from "./backup.ts";
+export * from "./backup-listing.ts";
 export * from "./backup-store.ts";
 export * from "./cluster-ids.ts";
 export * from "./data-object.ts";

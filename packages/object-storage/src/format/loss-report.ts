@@ -11,7 +11,8 @@ import {
   type ReadPorts,
   type WritePorts,
 } from "./documents.ts";
-import { callOptionsFor, listAll } from "./object-store.ts";
+import { getListingStart, putListingStart } from "./listing-starts.ts";
+import { callOptionsFor, listAll, type ListedObject } from "./object-store.ts";
 import { nullIfLost } from "./retries.ts";
 
 const lossEntries = { topicId: v.string(), partition: quantity, problem: v.string() };
@@ -28,6 +29,8 @@ const reportSchema = v.object({
 export type LossReport = v.InferOutput<typeof reportSchema>;
 
 const problemsMax = 10;
+/** A listing passes the delete markers of at most this many earlier reports. */
+const reportsPerNote = 100;
 
 /** Returns the report of a store in which nothing has been lost. */
 export function emptyLossReport(): LossReport {
@@ -55,9 +58,11 @@ export async function putLossReport(
   const prefix = prefixOf(clusterId);
   const earlier = await listReports(ports, clusterId);
   const number = Number.parseInt(earlier.at(-1)?.name.slice(prefix.length) ?? "0", 10) + 1;
-  const name = `${prefix}${String(number).padStart(12, "0")}-${ports.rng.uint32()}`;
+  const name = `${prefix}${numberOf(number)}-${ports.rng.uint32()}`;
   await putDocument(ports, name, report);
   for (const each of earlier) await ports.store.delete(each.name, callOptionsFor());
+  if (number % reportsPerNote !== 0) return;
+  await putListingStart(ports, { clusterId, directory: "losses" }, number);
 }
 
 /** Adds the first few losses that affect a backup to its problems. */
@@ -73,12 +78,23 @@ export function withLosses<T extends Pick<BackupSummary, "id" | "problems" | "is
   return { ...backup, problems: [...new Set([...backup.problems, ...losses])] };
 }
 
-async function listReports({ store }: ReadPorts, clusterId: Uuid) {
-  const reports = [];
-  for await (const object of listAll(store, prefixOf(clusterId))) {
-    if (/\/\d{12}-\d+$/.test(object.name)) reports.push(object);
-  }
-  return reports;
+async function listReports(ports: ReadPorts, clusterId: Uuid): Promise<ListedObject[]> {
+  const prefix = prefixOf(clusterId);
+  const listAfter = async (after: string) => {
+    const reports = [];
+    for await (const object of listAll(ports.store, prefix, { after })) {
+      if (/\/\d{12}-\d+$/.test(object.name)) reports.push(object);
+    }
+    return reports;
+  };
+  const start = await getListingStart(ports, { clusterId, directory: "losses" });
+  const recent = start === 0 ? [] : await listAfter(prefix + numberOf(start));
+  // The numbers begin again if the store has lost the newest report.
+  return recent.length > 0 ? recent : listAfter("");
+}
+
+function numberOf(number: number): string {
+  return String(number).padStart(12, "0");
 }
 
 function prefixOf(clusterId: Uuid): string {

@@ -9,7 +9,7 @@ import {
   type WritePorts,
 } from "./documents.ts";
 import { filePattern, hasManifest, parseFileName, placeOf } from "./names.ts";
-import { callOptionsFor, listAll } from "./object-store.ts";
+import { callOptionsFor, listAll, scanOptions } from "./object-store.ts";
 import { nullIfLost } from "./retries.ts";
 
 export const extentSchema = v.object({
@@ -78,7 +78,7 @@ export async function findEarlierManifest(
   const lost = parseFileName(lostFile);
   if (lost === null) return null;
   const earlier = [];
-  for await (const { name } of listAll(source.store, source.prefix)) {
+  for await (const { name } of listAll(source.store, source.prefix, scanOptions)) {
     const file = name.slice(source.prefix.length);
     const origin = parseFileName(file);
     if (origin === null || !hasManifest(file)) continue;

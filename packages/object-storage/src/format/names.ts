@@ -4,6 +4,7 @@
 //   <cluster id>/backups/...                               the backups
 //   <cluster id>/losses/...                                what the reconciler has found missing
 //   <cluster id>/pins/...                                  the backups that restores are reading
+//   <cluster id>/starts/...                                where listings can begin
 //   <cluster id>/suspects/...                              what leaders have found corrupt
 //   <cluster id>/topics/<topic id>/<partition>/<file>      data objects, pages and manifests
 

@@ -4,7 +4,7 @@
 
 import type { Uuid } from "@sordini/base";
 import type { StoreState } from "@sordini/metadata";
-import { listAll, type ReadPorts } from "../format/index.ts";
+import { listAll, type ReadPorts, scanOptions } from "../format/index.ts";
 
 export type Generation = Pick<StoreState, "generation" | "storeId" | "token">;
 
@@ -18,22 +18,40 @@ export type Generation = Pick<StoreState, "generation" | "storeId" | "token">;
  */
 export type Standing = "current" | "pending" | "missing" | "foreign";
 
+/**
+ * Generations count from this number, so that their names have one length and sort in their order.
+ * A listing can then begin after the delete markers of the earlier ones. Until 1.0.0-rc.4 they
+ * counted from 0. Those names sort first, and those versions read numbers of up to 15 digits.
+ */
+const generationBase = 999_990_000_000_000;
+/** A listing includes this many earlier generations, so that it finds those that are left over. */
+const listedGenerationsMax = 16;
+
 /** Applies the rule of ownership (I94). `state` must have been read after the listing. */
 export function standingOf(state: StoreState | null, stored: readonly Generation[]): Standing {
   if (stored.length === 0) return "missing";
   const newest = newestOf(stored);
-  if (state === null || newest > state.generation) return "foreign";
+  if (state === null) return "foreign";
+  // The first generation above the base follows the last one below it.
+  const announced = newest < generationBase ? state.generation % generationBase : state.generation;
+  if (newest > announced) return "foreign";
   const rivals = stored.filter(({ generation }) => generation === newest);
   if (rivals.some(({ storeId }) => storeId !== state.storeId)) return "foreign";
-  if (newest === state.generation) {
+  if (newest === announced) {
     return rivals.every(({ token }) => token === state.token) ? "current" : "foreign";
   }
-  return newest === state.generation - 1 && newest >= state.validFrom ? "pending" : "missing";
+  return newest === announced - 1 && newest >= state.validFrom ? "pending" : "missing";
 }
 
 /** Returns the highest number of the generations, or 0 if there are none. */
 export function newestOf(stored: readonly Generation[]): number {
   return stored.reduce((newest, { generation }) => Math.max(newest, generation), 0);
+}
+
+/** Returns the number of a generation that follows those of the metadata and of the store. */
+export function nextGenerationOf(state: StoreState | null, stored: readonly Generation[]): number {
+  const counts = [state?.generation ?? 0, newestOf(stored)].map((each) => each % generationBase);
+  return generationBase + Math.max(...counts) + 1;
 }
 
 /** Returns the name of a generation's object, whose content does not matter. */
@@ -44,16 +62,27 @@ export function generationNameOf(
   return `${clusterId}/generations/${generation}.${storeId}.${token}`;
 }
 
-/** Lists the generations of all clusters with this id. Rejects with an ObjectStoreError. */
+/**
+ * Lists the newest generations of all clusters with this id, and possibly earlier ones. `state`
+ * only says where to look first. Rejects with an ObjectStoreError.
+ */
 export async function listGenerations(
   { store }: ReadPorts,
   clusterId: Uuid,
+  state: StoreState | null,
 ): Promise<Generation[]> {
-  const stored: Generation[] = [];
-  for await (const { name } of listAll(store, `${clusterId}/generations/`)) {
-    const [, number, storeId = "", token = ""] =
-      /\/(\d{1,15})\.([\w-]+)\.([\w-]+)$/.exec(name) ?? [];
-    if (number !== undefined) stored.push({ generation: Number(number), storeId, token });
-  }
-  return stored;
+  const prefix = `${clusterId}/generations/`;
+  const list = async (options: Parameters<typeof listAll>[2]): Promise<Generation[]> => {
+    const stored: Generation[] = [];
+    for await (const { name } of listAll(store, prefix, options)) {
+      const [, number, storeId = "", token = ""] =
+        /\/(\d{1,15})\.([\w-]+)\.([\w-]+)$/.exec(name) ?? [];
+      if (number !== undefined) stored.push({ generation: Number(number), storeId, token });
+    }
+    return stored;
+  };
+  const first = Math.max(generationBase, (state?.generation ?? 0) - listedGenerationsMax);
+  const recent = await list({ after: `${prefix}${first}` });
+  // Otherwise the store is new, is another one, has been rolled back, or has only short numbers.
+  return newestOf(recent) >= first ? recent : list(scanOptions);
 }

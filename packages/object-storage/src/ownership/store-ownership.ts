@@ -1,12 +1,19 @@
 import { type Millis, randomUuid, sleep, type Uuid } from "@sordini/base";
 import { hasTieredPartitions, isLive, type StoreState } from "@sordini/metadata";
 import { asStoreError, type RemoteContext } from "../context.ts";
-import { callOptionsFor, ObjectStoreError, putDocument } from "../format/index.ts";
+import {
+  callOptionsFor,
+  listAll,
+  ObjectStoreError,
+  putDocument,
+  scanOptions,
+} from "../format/index.ts";
 import {
   type Generation,
   generationNameOf,
   listGenerations,
   newestOf,
+  nextGenerationOf,
   type Standing,
   standingOf,
 } from "./generations.ts";
@@ -39,6 +46,8 @@ export class StoreOwnership {
   #latest: Inspection | null = null;
   /** The newest of the cluster's generations that this process has found in the store. */
   #seen: Omit<Generation, "token"> | null = null;
+  /** The generations that were listed since the last check, by name. A listing skips old ones. */
+  readonly #listed = new Map<string, number>();
   /** The generation that this process has announced and not yet written. */
   #unwrittenToken: Uuid | null = null;
   #hasAdvanced = false;
@@ -151,16 +160,16 @@ export class StoreOwnership {
   }
 
   async #maintain(): Promise<void> {
-    const { view, clock, store, limits } = this.#context;
+    const { clock, store, limits } = this.#context;
     const isDue = this.isResponsible && clock.monotonicMs() >= this.#advanceAtMs;
     await (isDue ? this.#advance() : this.#verify());
     if (isDue) this.#advanceAtMs = clock.monotonicMs() + limits.ownershipCheckMs / 2;
-    if (!this.isResponsible) return;
-    const stored = this.#latest?.stored ?? [];
+    if (!this.isResponsible) return this.#listed.clear();
     // A listing that is running may miss the newest generation, so the one before it stays.
-    const oldestKept = newestOf(stored) - 1;
-    for (const each of stored.filter(({ generation }) => generation < oldestKept)) {
-      await store.delete(generationNameOf(view.clusterId, each), callOptionsFor());
+    const oldestKept = newestOf(this.#latest?.stored ?? []) - 1;
+    for (const [name, generation] of this.#listed) {
+      if (generation < oldestKept) await store.delete(name, callOptionsFor());
+      this.#listed.delete(name);
     }
   }
 
@@ -196,7 +205,7 @@ export class StoreOwnership {
     const { view } = context;
     for (;;) {
       const before = view.image.remote.state;
-      const stored = await listGenerations(context, view.clusterId);
+      const stored = await listGenerations(context, view.clusterId, before);
       // The store may have lost only the generations of an earlier cluster with this id.
       const isOccupied = before === null && (await hasObjects(context));
       if (standingOf(before, stored) !== "current") await awaitMetadata(context);
@@ -205,8 +214,12 @@ export class StoreOwnership {
       const isOwn = standing === "current" || standing === "pending";
       // A listing cannot show what was announced after it.
       if (!isOwn && state?.token !== before?.token) continue;
-      if (isOwn && state !== null)
+      if (isOwn && state !== null) {
         this.#seen = { storeId: state.storeId, generation: newestOf(stored) };
+        for (const each of stored) {
+          this.#listed.set(generationNameOf(view.clusterId, each), each.generation);
+        }
+      }
       this.#latest = { state, stored, standing };
       return this.#latest;
     }
@@ -238,9 +251,10 @@ export class StoreOwnership {
   async #announce({ state, stored, standing }: Inspection): Promise<void> {
     const context = this.#context;
     const { view, url, rng, log } = context;
-    const generation = Math.max(state?.generation ?? 0, newestOf(stored)) + 1;
+    const generation = nextGenerationOf(state, stored);
     const isContinued = standing === "current" && state?.url === url;
-    const validFrom = isContinued ? state.validFrom : generation;
+    const isFirst = state === null && stored.length === 0;
+    const validFrom = isContinued ? state.validFrom : isFirst ? 1 : generation;
     const next = { url, generation, token: randomUuid(rng), writerId: view.nodeId, validFrom };
     // The recorded backup may have been lost with the generation.
     const backups = standing === "current" ? {} : { completeAtMs: null };
@@ -276,6 +290,6 @@ export class StoreOwnership {
 const noBackups = { backupAtMs: null, problemCount: 0, completeAtMs: null };
 
 async function hasObjects({ store, view }: RemoteContext): Promise<boolean> {
-  const { objects } = await store.list(`${view.clusterId}/`, callOptionsFor());
-  return objects.length > 0;
+  const { done } = await listAll(store, `${view.clusterId}/`, { ...scanOptions, limit: 1 }).next();
+  return done !== true;
 }

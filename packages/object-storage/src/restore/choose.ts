@@ -150,7 +150,10 @@ async function listMatching(ports: SourcePorts, clusterId: string, choice: Backu
   const { backupId, atMs = Infinity } = choice;
   const matches = ({ id, hasSummary, createdAtMs }: BackupEntry) =>
     hasSummary && (backupId === undefined ? createdAtMs <= atMs : id === backupId);
-  const entries = await withRetries(ports, () => listBackupEntries(ports, clusterId));
+  // An expired backup that an operator has recovered from the bucket's versions is found by its id.
+  const [time] = /^\d{13,16}(?=-)/.exec(backupId ?? "") ?? [];
+  const fromMs = time === undefined ? undefined : Number(time);
+  const entries = await withRetries(ports, () => listBackupEntries(ports, clusterId, { fromMs }));
   return entries.filter(matches).reverse();
 }
 

@@ -10,6 +10,7 @@ import {
   objectBytesOf,
   parseFileName,
   type PartitionSource,
+  scanOptions,
 } from "../format/index.ts";
 
 /** A version of a partition's copy, as a pointer or a backup names it. */
@@ -68,7 +69,7 @@ export class Inventory {
     corruptFrom: ReadonlyMap<string, Offset>,
   ): Promise<Inventory> {
     const inventory = new Inventory(source);
-    for await (const object of listAll(source.store, source.prefix)) {
+    for await (const object of listAll(source.store, source.prefix, scanOptions)) {
       inventory.add(object, corruptFrom.get(object.name));
     }
     return inventory;

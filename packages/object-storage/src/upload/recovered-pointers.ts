@@ -14,6 +14,7 @@ import {
   type PartitionSource,
   type PartitionTarget,
   placeOf,
+  scanOptions,
 } from "../format/index.ts";
 import { emptyManifest, type StoredManifest, storeManifest } from "./copy-draft.ts";
 
@@ -60,7 +61,7 @@ export async function rebuildManifest(
  */
 async function findNewestManifest(source: PartitionSource): Promise<FoundManifest | null> {
   const files = new Set<string>();
-  for await (const { name } of listAll(source.store, source.prefix)) {
+  for await (const { name } of listAll(source.store, source.prefix, scanOptions)) {
     files.add(name.slice(source.prefix.length));
   }
   const candidates = [...files].flatMap((file) => {

@@ -2,8 +2,14 @@ import { randomUUID } from "node:crypto";
 import fs from "node:fs/promises";
 import { join } from "node:path";
 import { retryWhileBusy } from "@sordini/platform";
-import { type ByteRange, type ObjectPage, ObjectStoreError } from "@sordini/object-storage";
-import type { Explanation, StoreDriver } from "./driver.ts";
+import {
+  type ByteRange,
+  type ListedObject,
+  type ListOptions,
+  type ObjectPage,
+  ObjectStoreError,
+} from "@sordini/object-storage";
+import { checkReadSize, type Explanation, type StoreDriver } from "./driver.ts";
 import { hasCode, syncDirectory, unless, writeAll } from "./files.ts";
 
 const pageLength = 1000;
@@ -59,16 +65,17 @@ export class FileDriver implements StoreDriver {
     });
   }
 
-  list(prefix: string, after: string, signal: AbortSignal): Promise<ObjectPage> {
+  list(prefix: string, options: ListOptions, signal: AbortSignal): Promise<ObjectPage> {
+    const { limit = pageLength } = options;
     return this.#enqueue(signal, async () => {
       const endMs = performance.now() + pageMsMax;
-      const objects: ObjectPage["objects"][number][] = [];
+      const objects: ListedObject[] = [];
       let hasMore = false;
-      for await (const name of this.#walk(prefix, after)) {
-        hasMore = objects.length >= (performance.now() < endMs ? pageLength : 1);
+      for await (const name of this.#walk(prefix, options)) {
+        hasMore = objects.length >= (performance.now() < endMs ? limit : 1);
         if (hasMore) break;
         const stats = await unless(["ENOENT"], fs.stat(join(this.#root, name)));
-        if (stats !== null) objects.push({ name, sizeBytes: stats.size });
+        if (stats !== null) objects.push({ name, sizeBytes: stats.isDirectory() ? 0 : stats.size });
       }
       await this.#checkRoot();
       return { objects, hasMore };
@@ -88,6 +95,7 @@ export class FileDriver implements StoreDriver {
   }
 
   explain(error: Error): Explanation {
+    if (error instanceof ObjectStoreError) return error;
     const isRefused = hasCode(error, ["EACCES", "EPERM", "EROFS", "ENOTDIR"]);
     return { kind: isRefused ? "misconfigured" : "unavailable", message: error.message };
   }
@@ -157,14 +165,16 @@ export class FileDriver implements StoreDriver {
     return parts.map((_, index) => join(this.#root, ...parts.slice(0, index + 1)));
   }
 
-  async *#walk(prefix: string, after: string): AsyncGenerator<string> {
+  async *#walk(prefix: string, options: ListOptions): AsyncGenerator<string> {
+    const { after = "", isShallow = false } = options;
+    const isEntered = (name: string) => !isShallow && name.endsWith("/");
     const listing = fs.readdir(join(this.#root, prefix), { withFileTypes: true });
     const names = ((await unless(["ENOENT"], listing)) ?? [])
       .filter(({ name }) => !name.startsWith(".") && name !== "lost+found")
       .map((entry) => `${prefix}${entry.name}${entry.isDirectory() ? "/" : ""}`)
-      .filter((name) => name > after || (name.endsWith("/") && after.startsWith(name)));
+      .filter((name) => name > after || (isEntered(name) && after.startsWith(name)));
     for (const name of names.sort()) {
-      if (name.endsWith("/")) yield* this.#walk(name, after);
+      if (isEntered(name)) yield* this.#walk(name, options);
       else yield name;
     }
   }
@@ -179,6 +189,7 @@ async function writeDurably(path: string, parts: readonly Uint8Array[]): Promise
 async function readRange(path: string, range: ByteRange | undefined): Promise<Uint8Array> {
   await using file = await fs.open(path, "r");
   const { position, length } = range ?? { position: 0, length: (await file.stat()).size };
+  checkReadSize(length);
   const bytes = Buffer.allocUnsafeSlow(length);
   let filled = 0;
   while (filled < length) {

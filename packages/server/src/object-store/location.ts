@@ -45,6 +45,13 @@ function s3LocationOf({ host, pathname, searchParams, hash }: URL): S3Location {
   if (!/^[\w.-]+$/.test(host)) {
     throw invalidUrl("must begin with the bucket, as in s3://BUCKET?endpoint=https://HOST:PORT");
   }
+  // These are the suffixes of a directory bucket and of its access points.
+  if (/--xa?-s3$/.test(host)) {
+    throw invalidUrl(
+      "names a directory bucket, which lists objects in no order and only by whole directories. " +
+        "Use a general purpose bucket, whose name does not end in --x-s3 or --xa-s3",
+    );
+  }
   if (!/^(\/[\w.=-]+)*\/?$/.test(pathname + hash)) {
     throw invalidUrl("may have only letters, digits, single slashes and . _ = - in its prefix");
   }

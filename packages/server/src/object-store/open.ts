@@ -51,16 +51,18 @@ export function openObjectStore(url: string): ObjectStore {
       call(["put", name], options, (driver, signal) => driver.put(name, parts, signal)),
     get: (name, options) =>
       call(["get", name], options, (driver, signal) => driver.get(name, options.range, signal)),
-    list: (prefix, { after = "", ...options }) =>
-      call(["list", prefix], options, (driver, signal) => driver.list(prefix, after, signal)),
+    list: (prefix, options) =>
+      call(["list", prefix], options, (driver, signal) => driver.list(prefix, options, signal)),
     delete: (name, options) =>
       call(["delete", name], options, (driver, signal) => driver.delete(name, signal)),
   };
 }
 
 function explain(error: Error, driver: StoreDriver | undefined): Explanation {
-  if (error instanceof ObjectStoreError) return error;
-  return driver?.explain(error) ?? { kind: "unavailable", message: error.message };
+  if (driver !== undefined) return driver.explain(error);
+  return error instanceof ObjectStoreError
+    ? error
+    : { kind: "unavailable", message: error.message };
 }
 
 /** Throws if a name could lead out of the store's root. Names also come from stored documents. */

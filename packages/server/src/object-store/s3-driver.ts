@@ -10,9 +10,14 @@ import {
   type S3ServiceException,
 } from "@aws-sdk/client-s3";
 import { backgroundOf, bounded, joinBytes } from "@sordini/base";
-import { type ByteRange, type ObjectPage, ObjectStoreError } from "@sordini/object-storage";
+import {
+  type ByteRange,
+  type ListOptions,
+  type ObjectPage,
+  ObjectStoreError,
+} from "@sordini/object-storage";
 import { systemClock, systemTimers } from "@sordini/platform/system";
-import type { Explanation, StoreDriver } from "./driver.ts";
+import { checkReadSize, type Explanation, type StoreDriver } from "./driver.ts";
 import type { S3Location } from "./location.ts";
 
 /** The SDK hashes a buffer on the event loop, but not a stream, so larger bodies are streamed. */
@@ -20,6 +25,8 @@ const signedBytesMax = 64 * 1024;
 const hashSliceBytes = 64 * 1024;
 /** The SDK retries every request but a streamed one. */
 const streamRetryDelaysMs = [100, 500];
+/** The limit of a listing or an error. A page of 1,000 names of the greatest length has 7 MB. */
+const xmlBytesMax = 16 * 1024 ** 2;
 
 const credentialsAdvice = "Check AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the role.";
 const regionAdvice = "Add the bucket's region to the URL, as in ?region=eu-west-1.";
@@ -62,6 +69,7 @@ export class S3Driver implements StoreDriver {
       // Other vendors refuse the SDK's default checksums. Every object contains its own.
       requestChecksumCalculation: "WHEN_REQUIRED",
       responseChecksumValidation: "WHEN_REQUIRED",
+      streamCollector: (body: Readable) => collect(body, checkXmlSize),
       // The callers report every error. Without a logger, the SDK also prints some as plain text.
       logger: { debug() {}, info() {}, warn() {}, error() {} },
     });
@@ -108,29 +116,36 @@ export class S3Driver implements StoreDriver {
     }
   }
 
-  async list(prefix: string, after: string, signal: AbortSignal): Promise<ObjectPage> {
+  async list(prefix: string, options: ListOptions, signal: AbortSignal): Promise<ObjectPage> {
     const { bucket, prefix: root } = this.#location;
-    const first = { StartAfter: after === "" ? undefined : root + after };
-    // A page may be empty although more follow, for example after many deletions.
-    for (let token: string | undefined; ;) {
-      const position = token === undefined ? first : { ContinuationToken: token };
-      const input = { Bucket: bucket, Prefix: root + prefix, ...position };
-      const command = new ListObjectsV2Command(input);
-      const output = await this.client.send(command, { abortSignal: signal });
-      if (output.IsTruncated === undefined && output.Name === undefined) {
-        throw new ObjectStoreError(
-          "misconfigured",
-          `the response is not a listing. ${endpointAdvice}`,
-        );
-      }
-      const objects = (output.Contents ?? [])
-        .map(({ Key = "", Size = 0 }) => ({ name: Key.slice(root.length), sizeBytes: Size }))
-        // Some tools and servers represent a directory as an empty object.
-        .filter(({ name }) => name !== "" && !name.endsWith("/"));
-      const hasMore = output.IsTruncated === true;
-      if (objects.length > 0 || !hasMore) return { objects, hasMore };
-      token = output.NextContinuationToken;
+    const { after = "", continuation, limit, isShallow = false } = options;
+    const command = new ListObjectsV2Command({
+      Bucket: bucket,
+      Prefix: root + prefix,
+      StartAfter: after === "" ? undefined : root + after,
+      ContinuationToken: continuation,
+      MaxKeys: limit,
+      Delimiter: isShallow ? "/" : undefined,
+    });
+    const output = await this.client.send(command, { abortSignal: signal });
+    if (output.IsTruncated === undefined && output.Name === undefined) {
+      throw new ObjectStoreError(
+        "misconfigured",
+        `the response is not a listing. ${endpointAdvice}`,
+      );
     }
+    const objects = (output.Contents ?? [])
+      .map(({ Key = "", Size = 0 }) => ({ name: Key.slice(root.length), sizeBytes: Size }))
+      // Some tools and servers represent a directory as an empty object.
+      .filter(({ name }) => name !== "" && !name.endsWith("/"));
+    for (const { Prefix = "" } of output.CommonPrefixes ?? []) {
+      const name = Prefix.slice(root.length);
+      // Some servers repeat the directory after which the page should begin.
+      if (name !== after) objects.push({ name, sizeBytes: 0 });
+    }
+    if (isShallow) objects.sort((a, b) => (a.name < b.name ? -1 : 1));
+    if (output.IsTruncated !== true) return { objects, hasMore: false };
+    return { objects, hasMore: true, continuation: output.NextContinuationToken };
   }
 
   async delete(name: string, signal: AbortSignal): Promise<void> {
@@ -143,6 +158,10 @@ export class S3Driver implements StoreDriver {
   }
 
   explain(error: NodeJS.ErrnoException): Explanation {
+    // The SDK adds a line for programmers to an error that it meets in a response.
+    if (error instanceof ObjectStoreError) {
+      return { kind: error.kind, message: error.message.replace(/\n.*/s, "") };
+    }
     if (error.name === "NoSuchKey")
       return { kind: "missing", message: "the object does not exist" };
     const status = statusOf(error);
@@ -187,7 +206,11 @@ async function md5Of(parts: readonly Uint8Array[]): Promise<string> {
 
 /** Copies each chunk as it arrives, so that a large body never blocks the event loop. */
 async function readBody(body: Readable, sizeBytes: number | undefined): Promise<Uint8Array> {
-  if (sizeBytes === undefined) return joinBytes(await body.toArray());
+  if (sizeBytes === undefined) return collect(body, checkReadSize);
+  // An unread body would keep its connection.
+  using cleanup = new DisposableStack();
+  cleanup.defer(() => body.destroy());
+  checkReadSize(sizeBytes);
   const bytes = new Uint8Array(sizeBytes);
   let filled = 0;
   for await (const chunk of body as AsyncIterable<Uint8Array>) {
@@ -195,4 +218,25 @@ async function readBody(body: Readable, sizeBytes: number | undefined): Promise<
     filled += chunk.length;
   }
   return bytes.subarray(0, filled);
+}
+
+/** Reads a body of unknown size. It closes the connection once `checkSize` throws. */
+async function collect(
+  body: Readable,
+  checkSize: (sizeBytes: number) => void,
+): Promise<Uint8Array> {
+  const chunks: Uint8Array[] = [];
+  let sizeBytes = 0;
+  for await (const chunk of body as AsyncIterable<Uint8Array>) {
+    sizeBytes += chunk.length;
+    checkSize(sizeBytes);
+    chunks.push(chunk);
+  }
+  return joinBytes(chunks);
+}
+
+function checkXmlSize(sizeBytes: number): void {
+  if (sizeBytes <= xmlBytesMax) return;
+  const problem = `the response has more than ${xmlBytesMax / 1024 ** 2} MiB`;
+  throw new ObjectStoreError("misconfigured", `${problem}. ${endpointAdvice}`);
 }

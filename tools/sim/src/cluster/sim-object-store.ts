@@ -1,5 +1,11 @@
 import { joinBytes, type Millis } from "@sordini/base";
-import { type CallOptions, type ObjectStore, ObjectStoreError } from "@sordini/object-storage";
+import {
+  type CallOptions,
+  callOptionsFor,
+  type ObjectStore,
+  ObjectStoreError,
+} from "@sordini/object-storage";
+import { listPage } from "@sordini/storage-testing";
 import { Chance } from "../chance.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
@@ -22,7 +28,10 @@ interface Call<T> extends CallOptions {
 /** How long after its failure a call may still take effect. It can exceed the grace period. */
 const latenessMsMax: Millis = 4_000;
 
-/** One bucket. A call takes effect even if its process has been killed or paused meanwhile. */
+/**
+ * One bucket with versioning. A call takes effect even if its process has been killed or paused
+ * meanwhile.
+ */
 export class SimObjectStore {
   readonly objects: Map<string, Uint8Array>;
   listener: BucketListener | null = null;
@@ -35,6 +44,7 @@ export class SimObjectStore {
   readonly #chance: Chance;
   readonly #latencyMsMax: Millis;
   readonly #pageLength: number;
+  readonly #deleteMarkers = new Set<string>();
   #outageEndMs: Millis = 0;
 
   /** Two instances with the same `objects` are one bucket, with separate faults and listeners. */
@@ -66,8 +76,16 @@ export class SimObjectStore {
         };
         return this.#call(process, { timeoutMs, what: `get ${name}`, apply });
       },
-      list: (prefix, { timeoutMs, after = "" }) => {
-        const apply = () => this.#list((name) => name.startsWith(prefix) && name > after);
+      list: (prefix, options) => {
+        const bucket = {
+          objects: this.objects,
+          deleteMarkers: this.#deleteMarkers,
+          pageLength: this.#pageLength,
+          markersPerPage: 3 * this.#pageLength,
+        };
+        const apply = () => listPage(bucket, prefix, options).page;
+        // A run shortens all waits of minutes, and so also the timeout of a scan.
+        const timeoutMs = Math.min(options.timeoutMs, callOptionsFor().timeoutMs);
         return this.#call(process, { timeoutMs, what: `list ${prefix}`, apply });
       },
       delete: (name, options) =>
@@ -89,15 +107,8 @@ export class SimObjectStore {
     if (!this.objects.has(name)) return;
     this.listener?.beforeDelete(name);
     this.objects.delete(name);
+    this.#deleteMarkers.add(name);
     if (name.includes("/topics/")) this.#counts.add("remote objects deleted");
-  }
-
-  #list(matches: (name: string) => boolean) {
-    const names = [...this.objects.keys()].filter(matches).sort();
-    const objects = names
-      .slice(0, this.#pageLength)
-      .map((name) => ({ name, sizeBytes: this.objects.get(name)?.length ?? 0 }));
-    return { objects, hasMore: names.length > objects.length };
   }
 
   #transfer(bytes: Uint8Array, fault: StoreFault): Uint8Array {

@@ -2,6 +2,7 @@ import { assert, crc32c, joinBytes, utf8Decode, utf8Encode } from "@sordini/base
 import {
   callOptionsFor,
   listAll,
+  type ListOptions,
   type ObjectStore,
   ObjectStoreError,
 } from "@sordini/object-storage";
@@ -56,12 +57,27 @@ export const objectStoreContract: Record<string, (store: ObjectStore) => Promise
       );
     }
   },
+
+  async "a list has pages of any length, and can show only the directories"(store) {
+    const names = ["t/1/a", "t/1/b/c", "t/2", "t/3/a"];
+    for (const name of names) await store.put(name, [], options);
+    same((await store.list("t/", { ...options, limit: 1 })).objects.length, 1);
+    await expectListed(store, names, { limit: 1 });
+    await expectListed(store, ["t/"], { isShallow: true });
+    const listed: string[] = [];
+    for await (const { name } of listAll(store, "t/", { isShallow: true })) listed.push(name);
+    same(listed, ["t/1/", "t/2", "t/3/"]);
+  },
 };
 
 /** Checks that `listAll` yields exactly these names, in order. */
-export async function expectListed(store: ObjectStore, names: readonly string[]): Promise<void> {
+export async function expectListed(
+  store: ObjectStore,
+  names: readonly string[],
+  listOptions: ListOptions = {},
+): Promise<void> {
   const listed: string[] = [];
-  for await (const { name } of listAll(store, "")) listed.push(name);
+  for await (const { name } of listAll(store, "", listOptions)) listed.push(name);
   same(listed, names.toSorted());
 }
 

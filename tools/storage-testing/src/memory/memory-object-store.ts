@@ -2,11 +2,13 @@ import { joinBytes, type Timers, within } from "@sordini/base";
 import {
   type ByteRange,
   type CallOptions,
+  type ListOptions,
   type ObjectPage,
   type ObjectStore,
   ObjectStoreError,
   type ObjectStoreErrorKind,
 } from "@sordini/object-storage";
+import { listPage } from "./list-page.ts";
 
 export interface ObjectCall {
   readonly operation: keyof ObjectStore;
@@ -29,10 +31,13 @@ export interface MemoryObjectStoreOptions {
   readonly pageLength?: number;
 }
 
-/** An object store in memory, any call of which can be delayed or made to fail. */
+/** A bucket with versioning in memory, any call of which can be delayed or made to fail. */
 export class MemoryObjectStore implements ObjectStore {
   /** Tests may change or remove objects here. */
   readonly objects = new Map<string, Uint8Array>();
+  readonly deleteMarkers = new Set<string>();
+  /** How many delete markers all listings have passed. */
+  passedMarkers = 0;
   /**
    * Runs before each call, and returns its fault, if any. A promise delays the call. If it resolves
    * after the timeout, the call has already failed, but still takes effect.
@@ -68,20 +73,21 @@ export class MemoryObjectStore implements ObjectStore {
     });
   }
 
-  list(prefix: string, options: CallOptions & { readonly after?: string }): Promise<ObjectPage> {
+  list(prefix: string, options: CallOptions & ListOptions): Promise<ObjectPage> {
     const { pageLength = 1000 } = this.#options;
     return this.#call({ operation: "list", name: prefix }, options, () => {
-      const objects = [...this.objects]
-        .filter(([name]) => name.startsWith(prefix) && name > (options.after ?? ""))
-        .map(([name, bytes]) => ({ name, sizeBytes: bytes.length }))
-        .sort((a, b) => (a.name < b.name ? -1 : 1));
-      return { objects: objects.slice(0, pageLength), hasMore: objects.length > pageLength };
+      const { objects, deleteMarkers } = this;
+      const bucket = { objects, deleteMarkers, pageLength, markersPerPage: 1000 };
+      const { page, markerCount } = listPage(bucket, prefix, options);
+      this.passedMarkers += markerCount;
+      return page;
     });
   }
 
   delete(name: string, options: CallOptions): Promise<void> {
     return this.#call({ operation: "delete", name }, options, () => {
       this.objects.delete(name);
+      this.deleteMarkers.add(name);
     });
   }
 

@@ -1,0 +1,54 @@
+// A listing of the backups begins after the expired ones (see `listing-starts.ts`).
+
+import type { Millis, Uuid } from "@sordini/base";
+import type { ReadPorts, WritePorts } from "./documents.ts";
+import { getListingStart, putListingStart } from "./listing-starts.ts";
+import { backupsPrefixOf } from "./names.ts";
+import { listAll, type ListedObject, scanOptions } from "./object-store.ts";
+
+export interface BackupListOptions {
+  /** Skips the backups that were created earlier. The default skips only expired ones. */
+  readonly fromMs?: Millis | undefined;
+  /** The most objects in a page, for a caller that reads only the first ones. */
+  readonly limit?: number;
+}
+
+/**
+ * The least time between two notes. A listing also begins this much before the noted time, because
+ * an earlier backup may have been unfinished then. No backup takes nearly as long.
+ */
+const noteIntervalMs = 86_400_000;
+
+/** Yields the objects of a cluster's backups, oldest first. Rejects with an ObjectStoreError. */
+export async function* listBackupObjects(
+  ports: ReadPorts,
+  clusterId: Uuid,
+  { fromMs, ...options }: BackupListOptions = {},
+): AsyncGenerator<ListedObject> {
+  const prefix = backupsPrefixOf(clusterId);
+  const startMs = fromMs ?? (await getOldestBackupMs(ports, clusterId)) - noteIntervalMs;
+  const after = startMs > 0 ? prefix + backupTimeOf(startMs) : "";
+  yield* listAll(ports.store, prefix, { ...scanOptions, ...options, after });
+}
+
+/** Returns the beginning of the id of a backup from this time. */
+export function backupTimeOf(createdAtMs: Millis): string {
+  return String(createdAtMs).padStart(13, "0");
+}
+
+/**
+ * Returns the noted time of the oldest backup, or 0 without a note. No backup may be created with
+ * an earlier time, since listings would miss it. Rejects with an ObjectStoreError.
+ */
+export function getOldestBackupMs(ports: ReadPorts, clusterId: Uuid): Promise<Millis> {
+  return getListingStart(ports, { clusterId, directory: "backups" });
+}
+
+/** Notes the time of the oldest backup, if that is due. Rejects with an ObjectStoreError. */
+export async function noteOldestBackup(
+  ports: WritePorts,
+  { clusterId, createdAtMs }: { readonly clusterId: Uuid; readonly createdAtMs: Millis },
+): Promise<void> {
+  if (createdAtMs < (await getOldestBackupMs(ports, clusterId)) + noteIntervalMs) return;
+  await putListingStart(ports, { clusterId, directory: "backups" }, createdAtMs);
+}

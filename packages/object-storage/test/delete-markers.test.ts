@@ -1,0 +1,151 @@
+import { crc32c, type Rng } from "@sordini/base";
+import type { StoreState } from "@sordini/metadata";
+import { MemoryObjectStore } from "@sordini/storage-testing";
+import { describe, expect, test } from "vitest";
+import {
+  backupNamesOf,
+  emptyLossReport,
+  getLossReport,
+  getOldestBackupMs,
+  listAll,
+  listBackupEntries,
+  listClusterIds,
+  noteOldestBackup,
+  type ObjectPage,
+  putLossReport,
+} from "../src/format/index.ts";
+import {
+  generationNameOf,
+  listGenerations,
+  nextGenerationOf,
+  standingOf,
+} from "../src/ownership/generations.ts";
+import { chooseBackup } from "../src/restore/choose.ts";
+import { startReconciled } from "./reconciled-cluster.ts";
+
+const dayMs = 86_400_000;
+const base = nextGenerationOf(null, []) - 1;
+const generationOf = (generation: number) => ({ generation, storeId: "s", token: `${generation}` });
+const stateAt = (generation: number) =>
+  ({ ...generationOf(generation), validFrom: 1 }) as StoreState;
+
+describe("generations", () => {
+  test("a listing passes few markers, and still finds every later generation", async () => {
+    const store = new MemoryObjectStore();
+    const nameOf = (generation: number) => generationNameOf("c", generationOf(generation));
+    for (let count = 1; count < 3000; count++) {
+      store.deleteMarkers.add(nameOf(count)).add(nameOf(base + count));
+    }
+    store.objects.set(nameOf(base + 3000), new Uint8Array());
+    const standingAt = async (generation: number) => {
+      const state = stateAt(generation);
+      return standingOf(state, await listGenerations({ store, crc32c }, "c", state));
+    };
+    expect(await standingAt(base + 3000)).toBe("current");
+    expect(store.passedMarkers).toBeLessThan(20);
+    for (const earlier of [99, base + 99]) expect(await standingAt(earlier)).toBe("foreign");
+  });
+
+  test("an earlier generation of another store is found too", async () => {
+    const store = new MemoryObjectStore();
+    const other = { ...generationOf(base + 5), storeId: "other" };
+    store.objects.set(generationNameOf("c", other), new Uint8Array());
+    expect(await listGenerations({ store, crc32c }, "c", stateAt(base + 900))).toEqual([other]);
+  });
+
+  test.each([
+    [39, "missing"],
+    [40, "pending"],
+    [41, "foreign"],
+    [42, "foreign"],
+  ])("once the short number 40 has a long successor, %i is %s", (stored, standing) => {
+    const next = nextGenerationOf(stateAt(40), [generationOf(40)]);
+    expect(standingOf(stateAt(next), [generationOf(stored)])).toBe(standing);
+  });
+
+  test("a cluster with short numbers continues, and deletes them", async () => {
+    const { cluster, store, time, restart, backUp } = await startReconciled();
+    const { controller, clusterId } = cluster;
+    const names = () => [...store.objects.keys()].filter((name) => name.includes("/generations/"));
+    await cluster.shutdown(1);
+    const state = { ...controller.image.remote.state!, generation: 100, validFrom: 1 };
+    controller.commit([{ kind: "objectStoreSet", v: 1, state }]);
+    for (const name of names()) store.objects.delete(name);
+    for (const generation of [99, 100]) {
+      store.objects.set(generationNameOf(clusterId, { ...state, generation }), new Uint8Array());
+    }
+    await cluster.startBroker(1);
+    await restart(1, store);
+    for (let count = 0; count < 20; count++) await backUp();
+    await time.advance(2000);
+    expect(controller.image.remote.state).toMatchObject({ validFrom: 1 });
+    expect(names()).toEqual(Array(2).fill(expect.stringMatching(/\/\d{15}\./)));
+  });
+});
+
+describe("backups", () => {
+  test("neither a backup nor a restore passes the markers of expired ones", async () => {
+    const { cluster, store, time, ports, backUp, ids } = await startReconciled();
+    const { clusterId } = cluster;
+    const first = await backUp("a=1");
+    for (let count = 1; count <= 2500; count++) {
+      const id = `${first.createdAtMs - dayMs - count}-00000000`;
+      store.deleteMarkers.add(backupNamesOf({ clusterId, id }).document);
+      store.deleteMarkers.add(generationNameOf(clusterId, generationOf(count)));
+    }
+    expect(await ids()).toEqual([first.id]);
+    await time.advance(3000);
+    store.passedMarkers = 0;
+    const second = await backUp("a=2");
+    expect(await chooseBackup(ports, {})).toMatchObject({ id: second.id });
+    await time.advance(1000);
+    expect(await ids()).toEqual([first.id, second.id]);
+    expect(store.passedMarkers).toBeLessThan(100);
+  });
+
+  test("the oldest one is noted once a day, and unfinished earlier ones stay listed", async () => {
+    const ports = { store: new MemoryObjectStore(), crc32c };
+    for (const day of [100, 100.5, 101, 99]) {
+      await noteOldestBackup(ports, { clusterId: "c", createdAtMs: day * dayMs });
+    }
+    expect(ports.store.objects.size).toBe(2);
+    expect(await getOldestBackupMs(ports, "c")).toBe(101 * dayMs);
+    const id = `${String(100 * dayMs).padStart(13, "0")}-00000000`;
+    ports.store.objects.set(backupNamesOf({ clusterId: "c", id }).document, new Uint8Array());
+    expect(await listBackupEntries(ports, "c")).toMatchObject([{ id }]);
+    expect(await listClusterIds(ports)).toEqual(["c"]);
+  });
+
+  test("one from before the note is found by its id, and a new one sorts after it", async () => {
+    const { ports, backUp, ids } = await startReconciled();
+    const early = await backUp("a=1");
+    await noteOldestBackup(ports, { ...early, createdAtMs: early.createdAtMs + 3 * dayMs });
+    const later = await backUp();
+    expect(await ids()).toEqual([later.id]);
+    expect(await chooseBackup(ports, { backupId: early.id })).toMatchObject({ id: early.id });
+  });
+});
+
+test("the newest loss report is found after few markers, and after a new beginning", async () => {
+  const store = new MemoryObjectStore();
+  const ports = { store, crc32c, rng: { uint32: () => 7 } as Rng };
+  const reportOf = (count: number) => ({ ...emptyLossReport(), deletedTopics: [`${count}`] });
+  for (let count = 1; count <= 205; count++) await putLossReport(ports, "c", reportOf(count));
+  store.passedMarkers = 0;
+  expect(await getLossReport(ports, "c")).toEqual(reportOf(205));
+  expect(store.passedMarkers).toBe(5);
+  store.objects.delete("c/losses/000000000205-7");
+  await putLossReport(ports, "c", reportOf(1));
+  expect(await getLossReport(ports, "c")).toEqual(reportOf(1));
+});
+
+const objectsOf = (...names: string[]) => names.map((name) => ({ name, sizeBytes: 0 }));
+
+test.each<[string, ObjectPage]>([
+  ['it has "a" after "b"', { objects: objectsOf("b", "a"), hasMore: false }],
+  ['it has "a" after "a"', { objects: objectsOf("a"), hasMore: true }],
+  ["an empty page", { objects: [], hasMore: true }],
+  ["an empty page", { objects: [], hasMore: true, continuation: "same" }],
+])("a listing fails if %s", async (reason, page) => {
+  await expect(Array.fromAsync(listAll({ list: async () => page }, ""))).rejects.toThrow(reason);
+});
