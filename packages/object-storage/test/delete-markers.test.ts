@@ -1,4 +1,4 @@
-import { crc32c, type Rng } from "@sordini/base";
+import { crc32c } from "@sordini/base";
 import type { StoreState } from "@sordini/metadata";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
@@ -128,7 +128,7 @@ describe("backups", () => {
 
 test("the newest loss report is found after few markers, and after a new beginning", async () => {
   const store = new MemoryObjectStore();
-  const ports = { store, crc32c, rng: { uint32: () => 7 } as Rng };
+  const ports = { store, crc32c, rng: { uint32: () => 7 } };
   const reportOf = (count: number) => ({ ...emptyLossReport(), deletedTopics: [`${count}`] });
   for (let count = 1; count <= 205; count++) await putLossReport(ports, "c", reportOf(count));
   store.passedMarkers = 0;
