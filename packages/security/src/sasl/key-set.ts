@@ -2,8 +2,12 @@ import { createReadStream } from "node:fs";
 import { type Clock, type LogSink, sleep, type Timers } from "@sordini/base";
 import { createLocalJWKSet, errors, type JSONWebKeySet, type JWTVerifyGetKey } from "jose";
 import { decodeText } from "@sordini/platform/text";
-import { keySetBytesMax, keySetReloadIntervalMsMin, keySetTimeoutMs } from "./limits.ts";
+import { TlsConfigError } from "../tls/settings.ts";
+import { keySetReloadIntervalMsMin, keySetTimeoutMs } from "./limits.ts";
+import { isSuccess, readBounded, requestProvider } from "./provider-request.ts";
 import { type KeySetSettings, SaslConfigError } from "./settings.ts";
+
+const privateCaAdvice = "For a private CA, set the JAAS option ssl.truststore.location.";
 
 export interface KeySetPorts {
   readonly clock: Clock;
@@ -36,11 +40,13 @@ export class KeySet {
     const { url, source, backoffMs, backoffMsMax } = settings;
     for (let delayMs = Math.max(1, backoffMs); ; delayMs *= 2) {
       try {
-        return new KeySet(await loadKeys(url), settings, ports);
+        return new KeySet(await loadKeys(settings), settings, ports);
       } catch (error) {
+        if (error instanceof TlsConfigError) throw new SaslConfigError(error.message);
         if (url.protocol === "file:" || delayMs > backoffMsMax) {
           throw new SaslConfigError(
-            `Cannot load the keys that ${source} names: ${reasonOf(error)}. Check that URL.`,
+            `Cannot load the keys that ${source} names: ${reasonOf(error)}. Check that URL.` +
+              (url.protocol === "https:" ? ` ${privateCaAdvice}` : ""),
           );
         }
       }
@@ -73,7 +79,7 @@ export class KeySet {
   async #replaceKeys(): Promise<void> {
     const { clock, log } = this.#ports;
     try {
-      this.#keys = await loadKeys(this.#settings.url);
+      this.#keys = await loadKeys(this.#settings);
       this.#loadedAtMs = clock.monotonicMs();
     } catch (error) {
       log.warn("Cannot reload the keys for OAUTHBEARER; the previous keys stay in force", {
@@ -84,15 +90,9 @@ export class KeySet {
   }
 }
 
-async function loadKeys(url: URL): Promise<JWTVerifyGetKey> {
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
-  for await (const chunk of await openUrl(url)) {
-    bytes += chunk.length;
-    if (bytes > keySetBytesMax) throw new Error(`it is larger than ${keySetBytesMax} bytes`);
-    chunks.push(chunk);
-  }
-  const document = parseJson(decodeText(Buffer.concat(chunks), "it")) as JSONWebKeySet;
+async function loadKeys(settings: KeySetSettings): Promise<JWTVerifyGetKey> {
+  const bytes = await readBounded(await openUrl(settings));
+  const document = parseJson(decodeText(bytes, "it")) as JSONWebKeySet;
   const keys = createLocalJWKSet(document);
   const hasSigningKey = document.keys.some(
     ({ kty = "", use = "sig", d }) => /^(RSA|EC|OKP)$/.test(kty) && use === "sig" && !d,
@@ -101,14 +101,14 @@ async function loadKeys(url: URL): Promise<JWTVerifyGetKey> {
   return keys;
 }
 
-async function openUrl(url: URL): Promise<AsyncIterable<Uint8Array>> {
-  const signal = AbortSignal.timeout(keySetTimeoutMs);
-  if (url.protocol === "file:") return createReadStream(url, { signal });
-  // A redirect could lead from HTTPS to HTTP.
-  const response = await fetch(url, { signal, redirect: "error" });
-  if (response.ok && response.body !== null) return response.body;
-  await response.body?.cancel();
-  throw new Error(`the response has HTTP status ${response.status}`);
+async function openUrl({ url, jaasOptions }: KeySetSettings): Promise<AsyncIterable<Uint8Array>> {
+  if (url.protocol === "file:") {
+    return createReadStream(url, { signal: AbortSignal.timeout(keySetTimeoutMs) });
+  }
+  const response = await requestProvider(url, { jaasOptions });
+  if (isSuccess(response)) return response;
+  response.destroy();
+  throw new Error(`the response has HTTP status ${response.statusCode}`);
 }
 
 function parseJson(text: string): unknown {
@@ -120,8 +120,8 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** `fetch` reports the actual problem as the cause of its error. */
+/** A timeout is the cause of its error, and a refusal by several addresses has only a code. */
 function reasonOf(error: unknown): string {
-  const { message, cause } = error as Error;
-  return cause instanceof Error && cause.message !== "" ? cause.message : message;
+  const { message, cause, code = "" } = error as NodeJS.ErrnoException;
+  return cause instanceof Error && cause.message !== "" ? cause.message : message || code;
 }

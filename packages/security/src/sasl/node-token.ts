@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import { readTextFile } from "@sordini/platform/text";
 import type { SecuritySettings } from "../settings.ts";
 import type { JaasEntry } from "./jaas.ts";
-import { keySetTimeoutMs } from "./limits.ts";
+import { isSuccess, readBounded, requestProvider } from "./provider-request.ts";
 
 type Options = JaasEntry["options"];
 type TokenSource = () => string | Promise<string>;
@@ -20,7 +20,7 @@ export function nodeTokenSource(settings: SecuritySettings, options: Options): T
   const secret = setting("client.credentials.client.secret") ?? options.get("clientSecret");
   if (url !== null && id !== undefined && secret !== undefined) {
     const scope = setting("scope") ?? options.get("scope");
-    return cached(() => requestToken(url, { id, secret, scope }));
+    return cached(() => requestToken(url, { id, secret, scope }, options));
   }
   return [...options.keys()].some((name) => claimOption.test(name))
     ? () => unsignedToken(options)
@@ -57,20 +57,21 @@ function cached(request: () => Promise<Grant>): TokenSource {
 async function requestToken(
   url: URL,
   client: { readonly id: string; readonly secret: string; readonly scope: string | undefined },
+  jaasOptions: Options,
 ): Promise<Grant> {
   const body = new URLSearchParams({ grant_type: "client_credentials" });
   if (client.scope !== undefined) body.set("scope", client.scope);
   const credentials = Buffer.from(`${client.id}:${client.secret}`).toString("base64");
-  const response = await fetch(url, {
-    method: "POST",
-    headers: { accept: "application/json", authorization: `Basic ${credentials}` },
-    body,
-    redirect: "error",
-    signal: AbortSignal.timeout(keySetTimeoutMs),
-  });
-  const grant = (await response.json().catch(() => null)) as Record<string, unknown> | null;
-  if (!response.ok || typeof grant?.access_token !== "string") {
-    throw new Error(`the token endpoint sent no access token (HTTP status ${response.status})`);
+  const headers = {
+    authorization: `Basic ${credentials}`,
+    "content-type": "application/x-www-form-urlencoded",
+  };
+  const response = await requestProvider(url, { jaasOptions, headers, body: body.toString() });
+  const grant = await readBounded(response)
+    .then((bytes) => JSON.parse(new TextDecoder().decode(bytes)) as Record<string, unknown> | null)
+    .catch(() => null);
+  if (!isSuccess(response) || typeof grant?.access_token !== "string") {
+    throw new Error(`the token endpoint sent no access token (HTTP status ${response.statusCode})`);
   }
   return { token: grant.access_token, lifetimeMs: 1_000 * (Number(grant.expires_in) || 0) };
 }

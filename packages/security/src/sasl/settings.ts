@@ -59,6 +59,8 @@ export interface TokenSettings {
 
 export interface KeySetSettings {
   readonly url: URL;
+  /** The options of the listener's OAUTHBEARER login module. */
+  readonly jaasOptions: JaasEntry["options"];
   /** Names the setting in messages. The URL is never shown, because it may contain a secret. */
   readonly source: string;
   readonly refreshMs: Millis;
@@ -194,11 +196,15 @@ function jaasEntriesOf(source: ListenerSettings, mechanism: PasswordMechanism): 
 }
 
 /** Returns the entries that Kafka uses: those of the mechanism's own setting, or of the file. */
-function serverEntries(source: ListenerSettings, mechanism: SaslMechanism): JaasEntry[] {
+function serverEntries(
+  source: ListenerSettings,
+  mechanism: SaslMechanism,
+  { needsSection } = { needsSection: true },
+): JaasEntry[] {
   const key = "sasl.jaas.config";
   const [settings, shared] = [source.settingsOf(mechanism), source.settingsOf()];
   const isOwn = settings.describe(key) !== shared.describe(key);
-  return isOwn ? inlineEntries(settings) : fileEntries(settings, source.listener);
+  return isOwn ? inlineEntries(settings) : fileEntries(settings, source.listener, needsSection);
 }
 
 function inlineEntries(settings: SecuritySettings): JaasEntry[] {
@@ -211,7 +217,11 @@ function inlineEntries(settings: SecuritySettings): JaasEntry[] {
   throw new SaslConfigError(`${source} must name the login module ${supported.join(" or ")}.`);
 }
 
-function fileEntries(settings: SecuritySettings, listener: string): JaasEntry[] {
+function fileEntries(
+  settings: SecuritySettings,
+  listener: string,
+  needsSection: boolean,
+): JaasEntry[] {
   const path = settings.optional("sordini.sasl.jaas.file") ?? "";
   if (path === "") return [];
   const source = `The JAAS file ${path}`;
@@ -227,7 +237,7 @@ function fileEntries(settings: SecuritySettings, listener: string): JaasEntry[] 
   const sections = withSyntaxAdvice(source, () => parseJaasFile(text));
   const ownSection = `${listener.toLowerCase()}.KafkaServer`;
   const entries = sections.get(ownSection) ?? sections.get("KafkaServer");
-  if (entries !== undefined) return entries;
+  if (entries !== undefined || !needsSection) return entries ?? [];
   throw new SaslConfigError(`${source} needs a section named KafkaServer or ${ownSection}.`);
 }
 
@@ -273,7 +283,7 @@ function readTokenSettings(source: ListenerSettings, enabledBy: string): TokenSe
     settings.optional("sasl.oauthbearer.jwks.endpoint.url") !== null ||
     handler.endsWith(".OAuthBearerValidatorCallbackHandler");
   const entries = needsKeys ? [] : serverEntries(source, "OAUTHBEARER");
-  if (entries.length === 0) return signedTokenSettings(settings, enabledBy);
+  if (entries.length === 0) return signedTokenSettings(source, enabledBy);
   const options = entries.find(({ module }) => module === tokenModule)?.options;
   if (options === undefined) return null;
   const isUnsecured =
@@ -298,7 +308,8 @@ function unsignedTokenSettings(options: JaasEntry["options"]): TokenSettings {
   };
 }
 
-function signedTokenSettings(settings: SecuritySettings, enabledBy: string): TokenSettings {
+function signedTokenSettings(listener: ListenerSettings, enabledBy: string): TokenSettings {
+  const settings = listener.settingsOf("OAUTHBEARER");
   const number = (name: string) => Number(settings.optional(`sasl.oauthbearer.${name}`));
   const required = (name: string): string => {
     const value = settings.optional(`sasl.oauthbearer.${name}`) ?? "";
@@ -319,10 +330,16 @@ function signedTokenSettings(settings: SecuritySettings, enabledBy: string): Tok
     );
   };
   const source = settings.describe("sasl.oauthbearer.jwks.endpoint.url");
+  const url = keySetUrlOf(required("jwks.endpoint.url"), source);
+  const entries =
+    url.protocol === "https:"
+      ? serverEntries(listener, "OAUTHBEARER", { needsSection: false })
+      : [];
   return {
     mechanism: "OAUTHBEARER",
     keySet: {
-      url: keySetUrlOf(required("jwks.endpoint.url"), source),
+      url,
+      jaasOptions: entries.find(({ module }) => module === tokenModule)?.options ?? new Map(),
       source,
       refreshMs: number("jwks.endpoint.refresh.ms"),
       backoffMs: number("jwks.endpoint.retry.backoff.ms"),

@@ -1,10 +1,17 @@
 import { once } from "node:events";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
+import { createServer as createHttpsServer } from "node:https";
 import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { exportJWK, generateKeyPair, type JWTPayload, SignJWT, UnsecuredJWT } from "jose";
-import { afterAll, beforeEach, expect, test } from "vitest";
+import { afterAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import { createCa, issueNodeCertificate } from "../../src/certificates/index.ts";
 import { SaslConfigError } from "../../src/sasl/index.ts";
 import { keySetBytesMax, keySetReloadIntervalMsMin } from "../../src/sasl/limits.ts";
+import { nodeTokenSource } from "../../src/sasl/node-token.ts";
+import { settingsOf } from "../tls/fixtures.ts";
 import { createListener, failed, logIn, say } from "./support.ts";
 
 async function createKey(kid: string) {
@@ -184,4 +191,49 @@ test("old keys stay in force while the provider is down, until it withdraws them
   Object.assign(provider, { status: 200, body: keySetOf(next) });
   elapsedMs += keySetReloadIntervalMsMin;
   expect(await present(listener, sign())).toMatchObject(failed);
+});
+
+test("the JAAS options name the stores with which a node reaches its provider", async () => {
+  const ca = await createCa();
+  const { cert, key } = await issueNodeCertificate(ca, { nodeId: 1, hosts: ["127.0.0.1"] });
+  const secure = createHttpsServer({ cert, key, ca: ca.cert, requestCert: true }, (_, response) =>
+    response.end(JSON.stringify({ keys: [current.jwk], access_token: "granted" })),
+  ).listen(0, "127.0.0.1");
+  await once(secure, "listening");
+  const directory = await mkdtemp(join(tmpdir(), "sordini-provider-"));
+  onTestFinished(() => void secure.close().closeAllConnections());
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const stores = {
+    "ssl.truststore.location": join(directory, "ca.pem"),
+    "ssl.keystore.location": join(directory, "node.pem"),
+  };
+  await writeFile(stores["ssl.truststore.location"], ca.cert);
+  await writeFile(stores["ssl.keystore.location"], `${key}\n${cert}`);
+  const secureUrl = `https://127.0.0.1:${(secure.address() as AddressInfo).port}/`;
+  const listenWith = async (options: object, section = "KafkaServer") => {
+    const module = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
+    const pairs = Object.entries(options).map(
+      ([name, value]) => `${name}=${JSON.stringify(value)}`,
+    );
+    const file = join(directory, "jaas.conf");
+    await writeFile(file, `${section} { ${module} required ${pairs.join(" ")}; };`);
+    return listen({
+      "sasl.oauthbearer.jwks.endpoint.url": secureUrl,
+      "sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms": "0",
+      "sordini.sasl.jaas.file": file,
+    });
+  };
+
+  const { login } = await present(await listenWith(stores), sign());
+  expect(login).toMatchObject({ principal: "User:alice" });
+  await expect(listenWith({})).rejects.toThrow("certificate");
+  await expect(listenWith(stores, "other.KafkaServer")).rejects.toThrow("certificate");
+  await expect(listenWith({ "ssl.truststore.location": join(directory, "none") })).rejects.toThrow(
+    "of the JAAS option ssl.truststore.location: it does not exist",
+  );
+  const token = nodeTokenSource(
+    settingsOf({ "sasl.oauthbearer.token.endpoint.url": secureUrl }),
+    new Map(Object.entries({ ...stores, clientId: "a", clientSecret: "b" })),
+  );
+  expect(await token?.()).toBe("granted");
 });
