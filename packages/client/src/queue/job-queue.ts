@@ -22,6 +22,7 @@ import type {
 } from "../types/queue.ts";
 import type { Topic } from "../types/topic.ts";
 import { abortable, withinDeadline } from "../waiting.ts";
+import { countJobs } from "./counts.ts";
 import { DelayedJobs, type DelayedJobsContext } from "./delayed-jobs.ts";
 import { toNewJob, toNewJobs } from "./job.ts";
 import { decodePage } from "./listed-jobs.ts";
@@ -156,25 +157,8 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     return probes.find(({ isReady }) => !isReady) ?? probes[0] ?? notReady("No worker is running");
   }
 
-  async counts({ signal }: SendOptions = {}): Promise<JobCounts> {
-    const { admin, group, topic } = this.#context;
-    const options = { topics: [topic.name], onlyCounts: true };
-    const queue = await abortable(admin.describeQueue(group, options), signal);
-    const ready = queue.ready ?? queue.unfinished;
-    if (ready === null || (queue.scheduled === null && (await admin.isSordini()))) {
-      const cause = queue.partitions.find(({ error }) => error !== null)?.error ?? undefined;
-      const reason = cause?.message ?? (queue.warnings.join(" ") || "a count is not known yet");
-      const message = `Cannot count the jobs of topic "${topic.name}": ${reason}`;
-      throw new SordiniError(cause?.code ?? "COORDINATOR_NOT_AVAILABLE", message, { cause });
-    }
-    return {
-      ready,
-      active: queue.active ?? 0,
-      retrying: queue.retrying ?? 0,
-      scheduled: queue.scheduled ?? 0,
-      dead: (queue.dead ?? 0) + (queue.deadLettering ?? 0),
-      expired: queue.expired ?? 0,
-    };
+  counts({ signal }: SendOptions = {}): Promise<JobCounts> {
+    return countJobs(this.#context, signal);
   }
 
   async list(state: JobState, options: JobPageOptions = {}) {

@@ -80,7 +80,10 @@ export interface DescribeQueueOptions {
    * group has read or subscribes to.
    */
   readonly topics?: readonly string[] | undefined;
-  /** @internal Leaves `pausedTopics` empty, which saves a request and a permission. */
+  /**
+   * @internal Leaves `pausedTopics` empty, which saves a request and a permission. The caller needs
+   * the counts, so the call waits for a slow broker for the whole request timeout.
+   */
   readonly onlyCounts?: boolean | undefined;
 }
 

@@ -204,7 +204,10 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
    */
   probe(): Probe;
 
-  /** Counts the jobs, as of a fraction of a second ago. Rejects if a count is unavailable. */
+  /**
+   * Counts the jobs, as of a fraction of a second ago. Rejects if a count is still unavailable
+   * after `requestTimeoutMs`.
+   */
   counts(options?: SendOptions): Promise<JobCounts>;
 
   /**

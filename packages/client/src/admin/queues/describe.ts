@@ -48,7 +48,7 @@ export async function describeQueue(
     throw new SordiniError("GROUP_ID_NOT_FOUND", message);
   }
   if (topics !== undefined) await expandPartitions(context, topics);
-  const [queue] = await measure({ ...context, isSurvey: true }, [found], options);
+  const [queue] = await measure({ ...context, isSurvey: !options.onlyCounts }, [found], options);
   return queue as QueueDescription;
 }
 
