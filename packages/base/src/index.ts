@@ -29,6 +29,7 @@ export * from "./progress.ts";
 export * from "./timeouts.ts";
 export * from "./quoted.ts";
 export * from "./rate-limited-logger.ts";
+export * from "./refused-settings.ts";
 export * from "./retry.ts";
 export * from "./shared-classes.ts";
 export * from "./steps.ts";

@@ -28,6 +28,9 @@ import {
 import { type Clusters, nameOf } from "./side.ts";
 import { cutOf, hasPolicy, type Pair, partitionOf } from "./survey.ts";
 
+/** A hosted service may not report its `max.message.bytes`. Event Hubs allows about this much. */
+const messageBytesDefault = 1_000_000;
+
 /** An offset on Sordini, and the offset on the source that corresponds to it. */
 interface Position {
   readonly offset: number;
@@ -267,8 +270,9 @@ export class PartitionReturn {
   async *#readChunks(to: number): AsyncGenerator<Chunk> {
     const { original, copy } = this.#pair;
     const range = { ...partitionOf(copy, this.original.partition), from: this.#next.offset, to };
+    const limitBytes = Number(original.settings["max.message.bytes"] || messageBytesDefault);
     // The margin is for the batch's header, and for data that compression makes larger.
-    const bytesMax = Math.min(Number(original.settings["max.message.bytes"]), chunkBytesMax) / 2;
+    const bytesMax = Math.min(limitBytes, chunkBytesMax) / 2;
     let { offset: next, sourceOffset } = this.#next;
     let chunk: Chunk | undefined;
     let sizeBytes = 0;

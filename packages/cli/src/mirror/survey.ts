@@ -14,14 +14,19 @@ import { isSdkError, UserError } from "../errors.ts";
 import type { Group } from "./groups.ts";
 import { type Clusters, nameOf, type Side } from "./side.ts";
 
-/** The settings that a mirror takes from its source. */
-export const copiedKeys = [
+/** The settings that decide how long records exist. No topic is copied without them. */
+export const retentionKeys = [
   "cleanup.policy",
   "retention.ms",
   "retention.bytes",
   "delete.retention.ms",
   "min.compaction.lag.ms",
   "max.compaction.lag.ms",
+];
+
+/** The settings that a mirror takes from its source. */
+export const copiedKeys = [
+  ...retentionKeys,
   "min.cleanable.dirty.ratio",
   "max.message.bytes",
   "compression.type",
@@ -30,6 +35,15 @@ export const copiedKeys = [
   "message.timestamp.after.max.ms",
 ];
 const describedKeys = [...copiedKeys, "min.insync.replicas", restorePendingKey, restoreSourceKey];
+
+/** Maps the `key=value` that only Redpanda reports to the value that has the same effect here. */
+const translations: ReadonlyMap<string, string> = new Map([
+  // Tombstones stay forever.
+  ["delete.retention.ms=-1", `${100 * 365 * 86_400_000}`],
+  ["cleanup.policy=none", ""],
+  // Redpanda stores each batch with its producer's codec.
+  ["compression.type=none", "producer"],
+]);
 
 export const freshCopyAdvice =
   "To keep the copy, use `sordini mirror promote --force --topics TOPIC`. For a fresh one, " +
@@ -205,12 +219,21 @@ export async function describeTopics(side: Side, isWanted: (name: string) => boo
   for (const listing of listed) {
     const result = described.get(listing.name) ?? {};
     const problem = isSdkError(result) ? side.explain(result).message : null;
-    const settings = isSdkError(result) ? {} : result;
+    const settings = isSdkError(result) ? {} : translate(result);
     const mark = parseMirrorMark(settings[restoreSourceKey]);
     const isMirror = mark !== null && settings[restorePendingKey] === "true";
     topics.set(listing.name, { ...listing, settings, problem, mark, isMirror });
   }
   return topics;
+}
+
+function translate(settings: Topic["settings"]): Topic["settings"] {
+  return Object.fromEntries(
+    Object.entries(settings).map(([key, value]) => [
+      key,
+      translations.get(`${key}=${value}`) ?? value,
+    ]),
+  );
 }
 
 /** Returns the topics that have no usable copy, each with the reason. */

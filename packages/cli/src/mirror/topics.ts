@@ -1,10 +1,17 @@
 // Creates mirrors, and keeps their partitions and settings like the source's. It deletes nothing.
 
-import type { ConfigChange } from "@sordini/client";
+import { sendAcceptedSettings } from "@sordini/base";
 import { formatMirrorMark, restorePendingKey, restoreSourceKey } from "@sordini/model";
 import { type Clusters, codeOf, offsetIn, type Side } from "./side.ts";
 import { hasAppEntries } from "./streams.ts";
-import { copiedKeys, hasPolicy, type Pair, partitionsOf, type Topic } from "./survey.ts";
+import {
+  copiedKeys,
+  hasPolicy,
+  type Pair,
+  partitionsOf,
+  retentionKeys,
+  type Topic,
+} from "./survey.ts";
 
 const deadlineKey = "max.compaction.lag.ms";
 
@@ -22,16 +29,23 @@ export async function createMirror(
 ): Promise<void> {
   const { name, topicId, partitions, settings } = original;
   const starts = sinceMs === undefined ? undefined : await startsOf(clusters, original, sinceMs);
-  const config = Object.fromEntries(copiedSettingsOf(original));
+  const wanted = Object.fromEntries(copiedSettingsOf(original));
   // A copied default would be a choice, which waits for no group. Nothing expires in a mirror, and
   // `updateMirror` sets the key before the promotion if the target's default differs.
   const origin = await originOf(clusters.source, name, "retention.ms");
-  if (origin === "default") delete config["retention.ms"];
-  config[restorePendingKey] = "true";
-  config[restoreSourceKey] = formatMirrorMark({ clusterId, topicId, starts });
+  if (origin === "default") delete wanted["retention.ms"];
+  wanted[restorePendingKey] = "true";
+  wanted[restoreSourceKey] = formatMirrorMark({ clusterId, topicId, starts });
   await clusters.target.call(async ({ admin }) => {
     const trial = { validateOnly: true, ifNotExists: true };
-    const [byDefault] = await admin.createTopics([{ name, partitions, config }], trial);
+    const { config, byDefault } = await sendAcceptedSettings(wanted, {
+      requiredKeys: [...retentionKeys, restorePendingKey, restoreSourceKey],
+      async send(tried) {
+        const [valid] = await admin.createTopics([{ name, partitions, config: tried }], trial);
+        return { config: { ...tried }, byDefault: valid };
+      },
+      onRefused: warnOfRefusal(clusters, name),
+    });
     if (byDefault === undefined) return;
     // A broker that is down counts, so that a restart does not cost the topic a replica for good.
     const { brokers } = await admin.describeCluster();
@@ -71,7 +85,8 @@ async function startsOf({ source }: Clusters, original: Topic, timestampMs: numb
 }
 
 /** Adds the partitions and applies the settings that the source's topic has gained. */
-export async function updateMirror({ target }: Clusters, pair: Pair): Promise<void> {
+export async function updateMirror(clusters: Clusters, pair: Pair): Promise<void> {
+  const { target } = clusters;
   const { name, original, copy } = pair;
   if (copy.partitions < original.partitions) {
     await target
@@ -82,13 +97,26 @@ export async function updateMirror({ target }: Clusters, pair: Pair): Promise<vo
       });
   }
   const resource = { type: "topic", name } as const;
-  const changes: ConfigChange[] = copiedSettingsOf(original)
-    .filter(([key, value]) => !isSameValue(copy.settings[key], value))
-    .map(([key, value]) => ({ resource, key, value }));
-  if (await hasStaleDeadline(target, pair)) {
-    changes.push({ resource, key: deadlineKey, value: null });
-  }
-  if (changes.length > 0) await target.call(({ admin }) => admin.alterConfigs(changes));
+  const changed = copiedSettingsOf(original).filter(
+    ([key, value]) => !isSameValue(copy.settings[key], value),
+  );
+  const resets = (await hasStaleDeadline(target, pair)) ? [[deadlineKey, null] as const] : [];
+  await target.call(({ admin }) =>
+    sendAcceptedSettings(Object.fromEntries(changed), {
+      requiredKeys: retentionKeys,
+      async send(settings, options) {
+        const entries = [...Object.entries(settings), ...resets];
+        const changes = entries.map(([key, value]) => ({ resource, key, value }));
+        if (changes.length > 0) await admin.alterConfigs(changes, options);
+      },
+      onRefused: warnOfRefusal(clusters, name),
+    }),
+  );
+}
+
+function warnOfRefusal({ warn }: Clusters, name: string) {
+  return (setting: string, reason: string) =>
+    warn(`${name}: Sordini refuses the source's ${setting}, so it is not copied. ${reason}`);
 }
 
 /** A topic's settings omit a default deadline, so a reset on the source leaves no value to copy. */

@@ -1,6 +1,6 @@
 // Prepares a queue's group and dead-letter topic before a worker joins.
 
-import { retry } from "@sordini/base";
+import { isSettingRefusal, retry, sendAcceptedSettings } from "@sordini/base";
 import { cli } from "@sordini/base/commands";
 import {
   configResourceCodes,
@@ -41,6 +41,7 @@ interface Change {
 const limitKey = "share.delivery.count.limit";
 const deadLetterKey = "errors.deadletterqueue.topic.name";
 const prefixKey = "errors.deadletterqueue.topic.name.prefix";
+const sizeKey = "max.message.bytes";
 const kafkaPrefix = "dlq.";
 const topicNameLengthMax = 249;
 /** Kafka's default of `max.message.bytes`, for a worker that may not read its topic's. */
@@ -317,30 +318,62 @@ async function setUpDeadLetters(
   });
   if (current !== null) return alter(context, resource, { current, wanted });
   const ofSource = await unlessDenied(configsOf(context, { type: "topic", name: source.name }));
-  const messageBytes =
-    Number(ofSource?.["max.message.bytes"] ?? messageBytesDefault) + addedHeadersBytes;
+  const jobBytes = Number(ofSource?.[sizeKey] ?? messageBytesDefault);
   const config = {
     ...wanted,
     "cleanup.policy": "delete",
     "retention.ms": "-1",
     "retention.bytes": "-1",
-    "max.message.bytes": String(Math.min(messageBytes, 2 ** 31 - 1)),
+    [sizeKey]: String(Math.min(jobBytes + addedHeadersBytes, 2 ** 31 - 1)),
   };
   const replicationFactor = source.partitions[0]?.replicas.length ?? 1;
   const pairs = Object.entries(config).map(([key, value]) => `${key}=${value}`);
-  const topic = { name, partitions: 1, config };
   context.signal?.throwIfAborted();
-  await withAclAdvice(createWithReplicas(context.admin, topic, replicationFactor), {
+  const topic = { name, partitions: 1, config, replicationFactor };
+  await withAclAdvice(createDeadLetterTopic(context, topic, jobBytes), {
     action: `create its dead-letter topic "${name}"`,
     grant: `Create on that topic, or run: ${cli("topic create", [name], { config: pairs })}`,
   });
 }
 
+interface DeadLetterTopic extends NewTopic {
+  readonly config: Readonly<Record<string, string>>;
+  readonly replicationFactor: number;
+}
+
+/** If a policy refuses the space for the added headers, the limit of the jobs' topic may pass. */
+async function createDeadLetterTopic(
+  { admin, runtime }: QueueContext,
+  topic: DeadLetterTopic,
+  jobBytes: number,
+): Promise<void> {
+  try {
+    return await createWithReplicas(admin, topic, { validateOnly: false });
+  } catch (error) {
+    if (!isSettingRefusal(error)) throw error;
+  }
+  let limit = `${sizeKey}=${jobBytes}`;
+  await sendAcceptedSettings(
+    { ...topic.config, [sizeKey]: String(jobBytes) },
+    {
+      requiredKeys: Object.keys(topic.config).filter((key) => key !== sizeKey),
+      send: (config, options) => createWithReplicas(admin, { ...topic, config }, options),
+      onRefused: () => void (limit = "the default"),
+    },
+  );
+  warnUser(
+    runtime,
+    { topic: topic.name },
+    `The cluster refuses ${sizeKey}=${topic.config[sizeKey]} for the dead-letter topic ` +
+      `"${topic.name}", which has ${limit} instead. The largest jobs may not fit into it.`,
+  );
+}
+
 /** Leaves the factor to the cluster if its default is as large, so that the topic can grow. */
 async function createWithReplicas(
   admin: QueueContext["admin"],
-  topic: NewTopic,
-  replicationFactor: number,
+  { replicationFactor, ...topic }: DeadLetterTopic,
+  { validateOnly }: { readonly validateOnly: boolean },
 ): Promise<void> {
   const [byDefault] = await admin
     .createTopics([topic], { validateOnly: true, ifNotExists: true })
@@ -350,7 +383,7 @@ async function createWithReplicas(
     });
   const sized =
     (byDefault?.replicationFactor ?? 0) >= replicationFactor ? {} : { replicationFactor };
-  await admin.createTopics([{ ...topic, ...sized }], { ifNotExists: true });
+  await admin.createTopics([{ ...topic, ...sized }], { validateOnly, ifNotExists: true });
 }
 
 async function configsOf({ admin }: QueueContext, resource: ConfigResource): Promise<Configs> {

@@ -1,13 +1,9 @@
 // These wrappers of admin calls tolerate other instances that create or delete the same topics
 // concurrently.
 
-import {
-  type ClientApi,
-  type ConfigEntry,
-  type ErrorCode,
-  type NewTopic,
-  SordiniError,
-} from "@sordini/client";
+import { isSettingRefusal, sendAcceptedSettings } from "@sordini/base";
+import { type ClientApi, type ConfigEntry, type ErrorCode, SordiniError } from "@sordini/client";
+import { requiredKeysOf, settingsOf, type TopicKind } from "./topic-settings.ts";
 
 /** Returns a rejection handler that resolves to undefined if every failure has one of `codes`. */
 export function recoverFrom(...codes: readonly ErrorCode[]): (error: unknown) => undefined {
@@ -92,16 +88,49 @@ export async function findTopicIds(
   return new Map(described.map(({ name, topicId }) => [name, topicId]));
 }
 
-/** Creates the topics that do not exist yet. */
+/**
+ * Creates the topics that do not exist yet. If the cluster refuses a setting that a topic does not
+ * require, it warns and leaves that out. Resolves to whether it has left out any.
+ */
 export async function createTopics(
   client: ClientApi,
-  topics: readonly NewTopic[],
+  topics: readonly { name: string; kind: TopicKind; partitions: number }[],
   replicationFactor: number | undefined,
-): Promise<void> {
-  if (topics.length === 0) return;
+): Promise<boolean> {
+  if (topics.length === 0) return false;
+  const admin = client.admin();
+  const isSordini = await admin.isSordini();
   const replicas = replicationFactor === undefined ? {} : { replicationFactor };
-  const newTopics = topics.map((topic) => ({ ...topic, ...replicas }));
-  await client.admin().createTopics(newTopics, { ifNotExists: true });
+  const planned = topics.map(({ name, kind, partitions }) => ({
+    kind,
+    topic: { name, partitions, ...replicas, config: settingsOf(kind, { isSordini }) },
+  }));
+  try {
+    await admin.createTopics(
+      planned.map(({ topic }) => topic),
+      { ifNotExists: true },
+    );
+    return false;
+  } catch (error) {
+    if (!isSettingRefusal(error)) throw error;
+  }
+  let hasLeftOut = false;
+  for (const { kind, topic } of planned) {
+    await sendAcceptedSettings(topic.config, {
+      requiredKeys: requiredKeysOf(kind),
+      send: (config, options) =>
+        admin.createTopics([{ ...topic, config }], { ...options, ifNotExists: true }),
+      onRefused(setting, reason) {
+        hasLeftOut = true;
+        client.warnUser?.(
+          { topic: topic.name },
+          `The cluster refuses ${setting} for topic "${topic.name}", which gets the cluster's ` +
+            `default instead: ${reason}`,
+        );
+      },
+    });
+  }
+  return hasLeftOut;
 }
 
 export async function countMembers(client: ClientApi, group: string): Promise<number> {

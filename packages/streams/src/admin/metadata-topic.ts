@@ -10,7 +10,7 @@ import {
   initialMetadata,
   type MetadataEntry,
 } from "./metadata-entries.ts";
-import { hasMetadataSignature, settingsOf } from "./topic-settings.ts";
+import { hasMetadataSignature } from "./topic-settings.ts";
 
 const suffix = metadataTopicOf("");
 const utf8 = new TextDecoder();
@@ -29,11 +29,13 @@ export async function openMetadata(
   },
 ): Promise<AppMetadata> {
   const name = metadataTopicOf(app);
-  if (!options.listing.has(name)) {
-    const topic = { name, partitions: 1, config: settingsOf("metadata") };
-    await createTopics(client, [topic], options.replicationFactor);
-  }
-  const metadata = await readMetadata(client, app);
+  const absent = options.listing.has(name)
+    ? []
+    : [{ name, kind: "metadata", partitions: 1 } as const];
+  // A policy can refuse the signature of the topic that this instance has just created.
+  const mayLackSignature = await createTopics(client, absent, options.replicationFactor);
+  const isNew = mayLackSignature && (await replay(client, app, undefined)) === "empty";
+  const metadata = isNew ? null : await readMetadata(client, app);
   return metadata ?? appendEntry(client, app, { kind: "header", app, secret: options.newSecret() });
 }
 

@@ -48,7 +48,6 @@ import {
 import { inputsOf, recordedCountOf } from "./proposal.ts";
 import { lookUpStarts, type SourceStart, withoutRecreated } from "./start-offsets.ts";
 import { writeDescription } from "./status-topic.ts";
-import { settingsOf } from "./topic-settings.ts";
 
 export interface PrepareOptions {
   /** The replication factor of new internal topics. Default: the brokers' default. */
@@ -301,9 +300,7 @@ async function recordManifest(
   const created = new Set(internalTopicsOf(app, current.manifest).map(({ name }) => name));
   const topics = internalTopicsOf(app, wanted).filter(({ name }) => !created.has(name));
   await reserveTopics(client, current, { topics, existing });
-  const absent = topics
-    .filter(({ name }) => !existing.has(name))
-    .map(({ name, kind, partitions }) => ({ name, partitions, config: settingsOf(kind) }));
+  const absent = topics.filter(({ name }) => !existing.has(name));
   await createTopics(client, absent, replicationFactor);
   await checkInternalTopics(client, app, topics);
 

@@ -1,5 +1,9 @@
 import type { ConfigEntry } from "@sordini/client";
-import { deleteRetentionMsMin } from "../contracts/store.ts";
+import {
+  deleteRetentionMsDefault,
+  deleteRetentionMsIn,
+  deleteRetentionMsMin,
+} from "../contracts/store.ts";
 
 export type TopicKind = "changelog" | "repartition" | "status" | "metadata" | "late";
 
@@ -27,7 +31,7 @@ const initialSettings: Settings = {
   "max.message.bytes": `${32 * mebibyte}`,
   // Only closed segments are compacted or deleted, so large ones would make hydrations slow.
   "segment.bytes": `${64 * mebibyte}`,
-  "delete.retention.ms": `${24 * 3_600_000}`,
+  "delete.retention.ms": `${deleteRetentionMsDefault}`,
   "message.timestamp.before.max.ms": longMax,
   "message.timestamp.after.max.ms": longMax,
   "unclean.leader.election.enable": "false",
@@ -42,6 +46,12 @@ const statusSettings: Settings = {
   "compression.type": "producer",
 };
 
+/** Another cluster may be Confluent Cloud, which allows no larger batch or smaller segment. */
+const hostedLimits: Settings = {
+  "max.message.bytes": `${8 * mebibyte}`,
+  "segment.bytes": `${50 * mebibyte}`,
+};
+
 /**
  * A metadata topic is empty between its creation and its first record. This arbitrary size, which
  * is set atomically with the creation, distinguishes it from a user's empty topic of that name.
@@ -49,12 +59,18 @@ const statusSettings: Settings = {
 const metadataSignature = { key: "max.message.bytes", value: "4194371" } as const;
 
 /** Returns the settings of a new topic. */
-export function settingsOf(kind: TopicKind): Settings {
-  const settings = { ...initialSettings, ...requiredSettings[kind] };
-  if (kind === "status") return { ...settings, ...statusSettings };
+export function settingsOf(kind: TopicKind, { isSordini } = { isSordini: true }): Settings {
+  const limits = isSordini ? {} : hostedLimits;
+  const settings = { ...initialSettings, ...requiredSettings[kind], ...limits };
+  if (kind === "status") return { ...settings, ...statusSettings, ...limits };
   if (kind === "late") return { ...settings, "retention.ms": `${lateRetentionMs}` };
   if (kind !== "metadata") return settings;
   return { ...settings, [metadataSignature.key]: metadataSignature.value };
+}
+
+/** Returns the keys without which a topic must not be created. */
+export function requiredKeysOf(kind: TopicKind): string[] {
+  return Object.keys(requiredSettings[kind]);
 }
 
 export function hasMetadataSignature(entries: readonly ConfigEntry[]): boolean {
@@ -73,7 +89,7 @@ export function checkSettings(
         `Topic "${name}" has ${key}=${valueOf(entries, key)}, which is unsafe for a ${kind} ` +
         `topic. Set ${key}=${required}.`,
     );
-  const retentionMs = Number(valueOf(entries, "delete.retention.ms"));
+  const retentionMs = deleteRetentionMsIn(entries);
   if (kind === "changelog" && retentionMs < deleteRetentionMsMin) {
     problems.push(
       `Topic "${name}" has delete.retention.ms=${retentionMs}, so a hydration or a standby could ` +
@@ -86,7 +102,7 @@ export function checkSettings(
 /** Returns how long a compacted topic keeps its tombstones, or null if it is not compacted. */
 export function tombstoneMsIn(entries: readonly ConfigEntry[]): number | null {
   if (!valueOf(entries, "cleanup.policy").includes("compact")) return null;
-  return Number(valueOf(entries, "delete.retention.ms"));
+  return deleteRetentionMsIn(entries);
 }
 
 function valueOf(entries: readonly ConfigEntry[], key: string): string {

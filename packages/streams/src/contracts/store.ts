@@ -87,6 +87,18 @@ export type ChangelogEnd = Pick<CopyStamp, "nextOffset" | "leaderEpoch">;
 /** The shortest `delete.retention.ms` of a changelog with which copies miss no tombstone. */
 export const deleteRetentionMsMin = 3_600_000;
 
+/** The `delete.retention.ms` with which changelogs are created. */
+export const deleteRetentionMsDefault = 24 * 3_600_000;
+
+/** Redpanda reports -1 if it keeps tombstones forever, and its older versions report nothing. */
+export function deleteRetentionMsIn(
+  entries: readonly { key: string; value: string | null }[],
+): number {
+  const entry = entries.find(({ key }) => key === "delete.retention.ms");
+  const ms = Number(entry?.value ?? deleteRetentionMsDefault);
+  return ms < 0 ? Infinity : ms;
+}
+
 /** Reads committed state for queries, wherever that state is. */
 export interface StateAccess {
   partitionCountOf(store: string): number;

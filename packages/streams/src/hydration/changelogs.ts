@@ -8,7 +8,11 @@ import {
   SordiniError,
   type TopicPartition,
 } from "@sordini/client";
-import type { CopyStamp } from "../contracts/store.ts";
+import {
+  type CopyStamp,
+  deleteRetentionMsDefault,
+  deleteRetentionMsIn,
+} from "../contracts/store.ts";
 import { StreamsError } from "../errors.ts";
 import { isMissingTopic } from "../topics.ts";
 
@@ -38,8 +42,6 @@ export interface ChangelogsOptions {
 /** The key of the tombstones that `writeBarrier` appends. No store has an entry with this key. */
 export const barrierKey = "!barrier";
 
-/** The `delete.retention.ms` with which changelogs are created. */
-const deleteRetentionMsDefault = 24 * 3_600_000;
 const retryDelays = { minMs: 50, maxMs: 1_000 };
 
 /** Looks up the offsets and settings of changelog partitions, and writes their barriers. */
@@ -132,8 +134,7 @@ export class Changelogs {
     if (this.#denied.has(name)) return deleteRetentionMsDefault;
     try {
       const [described] = await this.#admin.describeConfigs([{ type: "topic", name }]);
-      const entry = described?.entries.find(({ key }) => key === "delete.retention.ms");
-      return Number(entry?.value ?? deleteRetentionMsDefault);
+      return deleteRetentionMsIn(described?.entries ?? []);
     } catch (error) {
       if (!isDenied(error)) throw error;
       this.#denied.add(name);

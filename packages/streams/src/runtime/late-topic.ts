@@ -2,7 +2,6 @@ import { abortable, within } from "@sordini/base";
 import { type Admin, type ClientApi, type ConfigEntry, SordiniError } from "@sordini/client";
 import { lateTopicOf, statusTopicOf } from "@sordini/model/internal-topics";
 import { createTopics, describeSettings, ignoreMissingTopic } from "../admin/cluster.ts";
-import { settingsOf } from "../admin/topic-settings.ts";
 import type { LateRecord } from "../contracts/task.ts";
 import { TopicLimit } from "../task/topic-limits.ts";
 import type { CheckpointWriter, LateTarget } from "./checkpoint-writer.ts";
@@ -112,8 +111,7 @@ export class LateTopic implements LateTarget {
       .describeConfigs([{ type: "topic", name }])
       .catch(ignoreMissingTopic);
     if (described === undefined) {
-      const topic = { name, partitions: 1, config: settingsOf("late") };
-      await createTopics(client, [topic], replicationFactor);
+      await createTopics(client, [{ name, kind: "late", partitions: 1 }], replicationFactor);
     }
     await admin.listOffsets([name], "latest");
     const entries = described?.[0]?.entries ?? (await describeSettings(client, name));

@@ -1,16 +1,28 @@
-// Makes a local cluster look like a hosted service: TLS with SNI, a login, and its API versions.
+// Makes a local cluster look like a hosted service: TLS with SNI, a login, its API versions
+// and its policy for topics.
 import { once } from "node:events";
 import { type AddressInfo, connect, type Socket } from "node:net";
 import { createServer, type Server, type TLSSocket } from "node:tls";
 import { createCa, issueNodeCertificate } from "@sordini/security/certificates";
-import { apis, decodeRequest, decodeResponse, encodeResponse, openRequest } from "@sordini/wire";
+import {
+  apis,
+  decodeRequest,
+  decodeResponse,
+  encodeRequest,
+  encodeResponse,
+  openRequest,
+} from "@sordini/wire";
 import type { MaxVersions } from "./api-versions.ts";
+import type { TopicPolicy } from "./topic-policies.ts";
 
 export interface Service {
   readonly mechanism: "PLAIN" | "OAUTHBEARER";
   /** Returns the principal for the client's SASL message, or null to refuse it. */
   readonly principalOf: (message: string) => string | null;
   readonly maxVersions: MaxVersions;
+  /** The level of the feature `metadata.version`, by which the SDK recognizes Kafka 4. */
+  readonly metadataVersion?: number;
+  readonly topics?: TopicPolicy;
   readonly sessionLifetimeMs?: number;
   readonly requestBytesMax?: number;
 }
@@ -24,6 +36,7 @@ interface Session {
 const host = "localhost";
 const lengthBytes = 4;
 const authenticationFailed = 58;
+const policyViolation = 44;
 
 export class Gateway {
   /** The rules of the service that a client has broken. Each has closed a connection. */
@@ -98,7 +111,12 @@ export class Gateway {
         minVersion: 0,
         maxVersion,
       }));
-      return encodeResponse(apis.apiVersions, header, { errorCode: 0, apiKeys });
+      const { metadataVersion: level } = this.#service;
+      const finalizedFeatures =
+        level === undefined
+          ? []
+          : [{ name: "metadata.version", minVersionLevel: level, maxVersionLevel: level }];
+      return encodeResponse(apis.apiVersions, header, { errorCode: 0, apiKeys, finalizedFeatures });
     }
     if (apiKey === apis.saslHandshake.key) {
       const requested = decodeRequest(apis.saslHandshake, incoming).mechanism;
@@ -110,8 +128,21 @@ export class Gateway {
       return encodeResponse(apis.saslAuthenticate, header, this.#logIn(authBytes, session));
     }
     this.#require(performance.now() < session.expiresAtMs, "A request has no valid login");
+    if (apiKey === apis.createTopics.key) return this.#createTopics(incoming, session);
     const received = await session.forward(frame);
     const body = received.subarray(lengthBytes);
+    if (apiKey === apis.describeConfigs.key) {
+      const { response } = decodeResponse(apis.describeConfigs, apiVersion, body);
+      const { reported = {} } = this.#service.topics ?? {};
+      const results = response.results.map((result) => ({
+        ...result,
+        configs: result.configs.map((each) => ({
+          ...each,
+          value: reported[each.name] ?? each.value,
+        })),
+      }));
+      return encodeResponse(apis.describeConfigs, header, { ...response, results });
+    }
     if (apiKey === apis.metadata.key) {
       const { response } = decodeResponse(apis.metadata, apiVersion, body);
       const brokers = response.brokers.map((each) => this.#advertise(each));
@@ -125,6 +156,27 @@ export class Gateway {
       header,
       this.#advertise({ ...response, coordinators }),
     );
+  }
+
+  /** Forwards the topics that the service's policy allows, and refuses the others. */
+  async #createTopics(incoming: ReturnType<typeof openRequest>, { forward }: Session) {
+    const { header } = incoming;
+    const { allows = () => true } = this.#service.topics ?? {};
+    const request = decodeRequest(apis.createTopics, incoming);
+    const refusals = request.topics.flatMap(({ name, configs }) => {
+      const refused = configs.find((each) => !allows(each.name, each.value ?? ""));
+      if (refused === undefined) return [];
+      const errorMessage = `The policy does not allow ${refused.name}=${refused.value}`;
+      return [{ name, errorCode: policyViolation, errorMessage }];
+    });
+    const topics = request.topics.filter(({ name }) =>
+      refusals.every((each) => each.name !== name),
+    );
+    const allowed = encodeRequest(apis.createTopics, header, { ...request, topics });
+    const body = (await forward(Buffer.concat(allowed))).subarray(lengthBytes);
+    const { response } = decodeResponse(apis.createTopics, header.apiVersion, body);
+    const results = refusals.map((each) => ({ ...each, topicId: "A".repeat(22) }));
+    return encodeResponse(apis.createTopics, header, { topics: [...response.topics, ...results] });
   }
 
   /** Like Kafka, this refuses a renewal that changes the principal (KIP-368). */

@@ -6,9 +6,11 @@ import { join } from "node:path";
 import { Client, json, type SaslOptions, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { topology } from "@sordini/streams";
+import { apis, firstPrivateNumber } from "@sordini/wire";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { eventHubs, redpanda } from "./api-versions.ts";
 import { Gateway, type Service } from "./gateway.ts";
+import { confluentCloudTopics, onlyKeys, redpandaTopics } from "./topic-policies.ts";
 
 let cluster: TestCluster;
 beforeAll(async () => {
@@ -27,13 +29,17 @@ async function connectTo(service: Partial<Service>, sasl = plain) {
     maxVersions: redpanda,
     ...service,
   });
-  const client = new Client({ ...(await gateway.listen(cluster.bootstrap)), sasl });
+  const warnings: string[] = [];
+  const ignore = () => {};
+  const warn = (_: unknown, message: string) => void warnings.push(message);
+  const logger = { debug: ignore, info: ignore, warn, error: ignore };
+  const client = new Client({ ...(await gateway.listen(cluster.bootstrap)), sasl, logger });
   onTestFinished(async () => {
     await client.close({ timeoutMs: 0 });
     gateway.close();
     expect(gateway.violations).toEqual([]);
   });
-  return { client, gateway };
+  return { client, gateway, warnings };
 }
 
 async function createTopic(client: Client, { partitions = 1, replicationFactor = 1 } = {}) {
@@ -106,8 +112,14 @@ test("a busy producer stays below the request size at which Event Hubs disconnec
   await client.producer({ deliveryTimeoutMs: 10_000 }).sendMany(topic, records);
 });
 
-test("transactions and Streams work with the API versions of Redpanda", async () => {
-  const { client } = await connectTo({ maxVersions: redpanda });
+const retentionKeys = ["cleanup.policy", "retention.ms", "retention.bytes"];
+
+test.each([
+  ["Redpanda", redpandaTopics, 0],
+  ["Confluent Cloud", confluentCloudTopics, 0],
+  ["a service that allows only retention", onlyKeys(...retentionKeys), 8],
+])("transactions and Streams work with the topics of %s", async (_name, topics, omittedCount) => {
+  const { client, warnings } = await connectTo({ topics });
   const [words, totals] = [await createTopic(client), await createTopic(client)];
   const producer = client.producer({ transactionalId: "writer" });
   for (const end of ["commit", "abort", "commit"] as const) {
@@ -117,7 +129,7 @@ test("transactions and Streams work with the API versions of Redpanda", async ()
   }
   const stateDir = await mkdtemp(join(tmpdir(), "sordini-hosted-"));
   onTestFinished(() => rm(stateDir, { recursive: true }));
-  const counter = topology("counter", ({ stream }) => {
+  const counter = topology(`counter-${words.name}`, ({ stream }) => {
     stream(words)
       .keyBy("by-word", (word) => word)
       .count("counts")
@@ -129,6 +141,38 @@ test("transactions and Streams work with the API versions of Redpanda", async ()
     await app.close();
     await client.producer().send(words, { value: "a" });
   }
+  const omitted = new Set(warnings.flatMap((each) => /refuses ([\w.]+)=/.exec(each)?.[1] ?? []));
+  expect(omitted.size).toBe(omittedCount);
+});
+
+test("Streams does not start without a setting that keeps its records", async () => {
+  const { client } = await connectTo({ topics: onlyKeys("cleanup.policy") });
+  const [from, to] = [await createTopic(client), await createTopic(client)];
+  const stateDir = await mkdtemp(join(tmpdir(), "sordini-hosted-"));
+  onTestFinished(() => rm(stateDir, { recursive: true }));
+  const copier = topology("copier", ({ stream }) => void stream(from).to(to));
+  await expect(copier.start(client, { stateDir })).rejects.toThrow("not allow retention.ms=-1");
+});
+
+test("a dead-letter topic stays within the size limit of Confluent Cloud", async () => {
+  const kafka = Object.entries(apis).filter(([, { key }]) => key < firstPrivateNumber);
+  const maxVersions = Object.fromEntries(kafka.map(([name, api]) => [name, api.versions[1]]));
+  const { client, warnings } = await connectTo({
+    maxVersions,
+    metadataVersion: 29,
+    topics: confluentCloudTopics,
+  });
+  const [name, key, value] = [randomUUID(), "max.message.bytes", `${8 << 20}`];
+  await client.admin().createTopics([{ name, partitions: 1, config: { [key]: value } }]);
+  const jobs = client.queue({ name, value: string });
+  const deadLetter = `dlq.${name}`;
+  const stop = new AbortController();
+  const working = jobs.run(() => {}, { deadLetter, signal: stop.signal });
+  await expect.poll(() => warnings.join(), eventually).toContain(`refuses ${key}`);
+  stop.abort();
+  await expect(working).rejects.toBe(stop.signal.reason);
+  const [letters] = await client.admin().describeConfigs([{ type: "topic", name: deadLetter }]);
+  expect(letters?.entries).toContainEqual(expect.objectContaining({ key, value }));
 });
 
 test("a token carries the extensions that Confluent Cloud requires", async () => {
