@@ -51,14 +51,23 @@ export async function* decodeTextStream(
 
 /** Reads a stream to its end and decodes it. It stops with a TextError after `textBytesMax`. */
 export async function readText(chunks: AsyncIterable<Uint8Array>, name: string): Promise<string> {
+  return decodeText(await readLimited(chunks, name), name);
+}
+
+/** Reads a stream to its end. It stops with a TextError after `bytesMax`, in whole MiB. */
+export async function readLimited(
+  chunks: AsyncIterable<Uint8Array>,
+  name: string,
+  bytesMax: number = textBytesMax,
+): Promise<Buffer> {
   const collected: Uint8Array[] = [];
   let sizeBytes = 0;
   for await (const chunk of chunks) {
     sizeBytes += chunk.length;
-    checkSize(sizeBytes, name);
+    checkSize(sizeBytes, name, bytesMax);
     collected.push(chunk);
   }
-  return decodeText(Buffer.concat(collected), name);
+  return Buffer.concat(collected);
 }
 
 /** Reads a file like `readText`. The path may also be a pipe or a device, which has no size. */
@@ -90,7 +99,7 @@ export function readLimitedSync(path: string): Buffer {
       const length = readSync(descriptor, buffer);
       if (length === 0) return Buffer.concat(collected);
       sizeBytes += length;
-      checkSize(sizeBytes, path);
+      checkSize(sizeBytes, path, textBytesMax);
       collected.push(Buffer.from(buffer.subarray(0, length)));
     }
   } catch (error) {
@@ -126,8 +135,8 @@ function decoderFor(start: Uint8Array, name: string, { isLossy = false }: Decode
   };
 }
 
-function checkSize(sizeBytes: number, name: string): void {
-  if (sizeBytes <= textBytesMax) return;
-  const limit = `${textBytesMax / 2 ** 20} MiB`;
-  throw new TextError(`${name} is too large: the limit is ${limit}. Is it the right file?`);
+function checkSize(sizeBytes: number, name: string, bytesMax: number): void {
+  if (sizeBytes <= bytesMax) return;
+  const limit = `${bytesMax / 2 ** 20} MiB`;
+  throw new TextError(`${name} is too large: the limit is ${limit}. Is it the right input?`);
 }

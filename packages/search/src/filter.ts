@@ -10,6 +10,10 @@ import { type ReadOptions, Variables } from "./variables.ts";
 const own = "sordini_";
 const timestampType = "google.protobuf.Timestamp";
 
+/** The library limits parentheses, but each operator of a chain also adds a level to the tree. */
+const depthMax = 1_000;
+const tooDeep = `It has more than ${depthMax} levels of operators. Use "in" with a list instead`;
+
 const environment = new Environment({
   homogeneousAggregateLiterals: false,
   enableOptionalTypes: true,
@@ -162,7 +166,8 @@ function parse(expression: string): ReturnType<Environment["parse"]> {
     if (type === "bool" || type === "dyn") return parsed;
     throw new Error(`Its result must be true or false, but has the type ${type}`);
   } catch (error) {
-    const summary = summaryOf(error);
+    // The parser does not limit a chain of unary operators, and so overflows the stack.
+    const summary = error instanceof RangeError ? tooDeep : summaryOf(error);
     throw new Error(`The filter is invalid. ${summary}${adviceFor(summary)}.`, { cause: error });
   }
 }
@@ -232,12 +237,13 @@ function adviceFor(summary: string): string {
   return jsonName === undefined ? "" : `. In Protobuf, this field is named ${jsonName}`;
 }
 
-function* nodesOf(operand: unknown): Generator<ASTNode> {
+function* nodesOf(operand: unknown, depth = 0): Generator<ASTNode> {
   if (Array.isArray(operand)) {
-    for (const each of operand) yield* nodesOf(each);
+    for (const each of operand) yield* nodesOf(each, depth);
   } else if (typeof operand === "object" && operand !== null && "op" in operand) {
+    if (depth > depthMax) throw new Error(tooDeep);
     yield operand as ASTNode;
-    yield* nodesOf((operand as ASTNode).args);
+    yield* nodesOf((operand as ASTNode).args, depth + 1);
   }
 }
 

@@ -1,10 +1,10 @@
 import { createReadStream } from "node:fs";
 import { type Clock, type LogSink, sleep, type Timers } from "@sordini/base";
 import { createLocalJWKSet, errors, type JSONWebKeySet, type JWTVerifyGetKey } from "jose";
-import { decodeText } from "@sordini/platform/text";
+import { decodeText, readLimited } from "@sordini/platform/text";
 import { TlsConfigError } from "../tls/settings.ts";
-import { keySetReloadIntervalMsMin, keySetTimeoutMs } from "./limits.ts";
-import { isSuccess, readBounded, requestProvider } from "./provider-request.ts";
+import { keySetBytesMax, keySetReloadIntervalMsMin, keySetTimeoutMs } from "./limits.ts";
+import { isSuccess, requestProvider } from "./provider-request.ts";
 import { type KeySetSettings, SaslConfigError } from "./settings.ts";
 
 const privateCaAdvice = "For a private CA, set the JAAS option ssl.truststore.location.";
@@ -91,7 +91,7 @@ export class KeySet {
 }
 
 async function loadKeys(settings: KeySetSettings): Promise<JWTVerifyGetKey> {
-  const bytes = await readBounded(await openUrl(settings));
+  const bytes = await readLimited(await openUrl(settings), "it", keySetBytesMax);
   const document = parseJson(decodeText(bytes, "it")) as JSONWebKeySet;
   const keys = createLocalJWKSet(document);
   const hasSigningKey = document.keys.some(

@@ -1,8 +1,9 @@
 import { fileURLToPath } from "node:url";
-import { readTextFile } from "@sordini/platform/text";
+import { readLimited, readTextFile } from "@sordini/platform/text";
 import type { SecuritySettings } from "../settings.ts";
 import type { JaasEntry } from "./jaas.ts";
-import { isSuccess, readBounded, requestProvider } from "./provider-request.ts";
+import { keySetBytesMax } from "./limits.ts";
+import { isSuccess, requestProvider } from "./provider-request.ts";
 
 type Options = JaasEntry["options"];
 type TokenSource = () => string | Promise<string>;
@@ -67,9 +68,9 @@ async function requestToken(
     "content-type": "application/x-www-form-urlencoded",
   };
   const response = await requestProvider(url, { jaasOptions, headers, body: body.toString() });
-  const grant = await readBounded(response)
-    .then((bytes) => JSON.parse(new TextDecoder().decode(bytes)) as Record<string, unknown> | null)
-    .catch(() => null);
+  const bytes = await readLimited(response, "the token endpoint's response", keySetBytesMax);
+  const parse = () => JSON.parse(bytes.toString()) as Record<string, unknown> | null;
+  const grant = await Promise.try(parse).catch(() => null);
   if (!isSuccess(response) || typeof grant?.access_token !== "string") {
     throw new Error(`the token endpoint sent no access token (HTTP status ${response.statusCode})`);
   }

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import type { SecuritySettings } from "../settings.ts";
 import type { JaasEntry } from "./jaas.ts";
-import { keySetBytesMax, keySetTimeoutMs } from "./limits.ts";
+import { keySetTimeoutMs } from "./limits.ts";
 
 export interface ProviderRequest {
   /** As in Kafka, their `ssl.*` options name the stores for an `https:` URL (KIP-768). */
@@ -44,16 +44,4 @@ async function readStores(jaasOptions: JaasEntry["options"]) {
 
 export function isSuccess({ statusCode = 0 }: IncomingMessage): boolean {
   return statusCode >= 200 && statusCode < 300;
-}
-
-/** Reads a response or a file, and throws if it exceeds `keySetBytesMax`. */
-export async function readBounded(source: AsyncIterable<Uint8Array>): Promise<Buffer> {
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
-  for await (const chunk of source) {
-    bytes += chunk.length;
-    if (bytes > keySetBytesMax) throw new Error(`it is larger than ${keySetBytesMax} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
 }

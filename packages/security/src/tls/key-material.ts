@@ -1,7 +1,8 @@
 import type { X509Certificate } from "node:crypto";
-import { readFile, stat } from "node:fs/promises";
+import { createReadStream } from "node:fs";
+import { stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { decodeText } from "@sordini/platform/text";
+import { decodeText, readLimited, TextError } from "@sordini/platform/text";
 import type { SecuritySettings } from "../settings.ts";
 import { nonEmpty, TlsConfigError } from "./settings.ts";
 import { parseStore, type StoreSource } from "./store-formats.ts";
@@ -87,6 +88,8 @@ async function readStore(
   try {
     return { kind, name, bytes: await (kind === "keystore" ? readKeystore(path) : readFile(path)) };
   } catch (error) {
+    if (error instanceof TextError)
+      throw new TlsConfigError(`Cannot read ${name}: ${error.message}`);
     const { code, path: failedPath } = error as NodeJS.ErrnoException;
     const missing = resolve(failedPath ?? path) === resolve(path) ? "it" : failedPath;
     const reason = code === "ENOENT" ? `${missing} does not exist` : code;
@@ -103,6 +106,10 @@ async function readKeystore(path: string): Promise<Buffer> {
     decodeText(await readFile(join(path, name)), name, { isLossy: true }),
   );
   return Buffer.from((await Promise.all(files)).join("\n"));
+}
+
+function readFile(path: string): Promise<Buffer> {
+  return readLimited(createReadStream(path), path);
 }
 
 async function parseKeystore(source: StoreSource, settings: SecuritySettings) {

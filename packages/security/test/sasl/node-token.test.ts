@@ -30,3 +30,15 @@ test("a node requests a token, and keeps it while the provider is down", async (
   now.mockReturnValue(100_000);
   await expect(token?.()).rejects.toThrow("HTTP status 503");
 });
+
+test("a token endpoint's oversized response is refused with the limit", async () => {
+  const provider = createServer((_, response) => response.end(" ".repeat(2 << 20)));
+  await once(provider.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void provider.close().closeAllConnections());
+  const url = `http://127.0.0.1:${(provider.address() as AddressInfo).port}/token`;
+  const token = nodeTokenSource(
+    settingsOf({ "sasl.oauthbearer.token.endpoint.url": url }),
+    new Map(Object.entries({ clientId: "a", clientSecret: "b" })),
+  );
+  await expect(token?.()).rejects.toThrow("response is too large: the limit is 1 MiB");
+});

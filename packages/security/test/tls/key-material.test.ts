@@ -1,7 +1,8 @@
 import { createPrivateKey } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, truncateSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { textBytesMax } from "@sordini/platform/text";
 import { afterAll, describe, expect, test } from "vitest";
 import { createCa, issueClientCertificate } from "../../src/certificates/index.ts";
 import { certificatesOf, readKeyMaterial, subjectOf } from "../../src/tls/index.ts";
@@ -104,10 +105,14 @@ describe("errors", () => {
   const truststore = (path: string) => ({ "ssl.truststore.location": path });
   const wrong = { "ssl.keystore.password": "wrong-secret" };
   const right = { "ssl.keystore.password": "store-secret" };
+  const huge = file("huge.pem", "");
+  truncateSync(huge, textBytesMax + 1);
   const halfOf = (name: string) => readFileSync(fixture(name)).subarray(0, 900);
 
   test.each([
     [/missing\.pem of ssl.keystore.location: it does not exist/, keystore("missing.pem")],
+    [/huge\.pem is too large: the limit is 64 MiB/, keystore(huge)],
+    [/huge\.pem is too large: the limit is 64 MiB/, truststore(huge)],
     [/rsa\.jks .* is wrong .* ssl.keystore.password/, keystore(fixture("keytool-rsa.jks"), wrong)],
     [/ec\.p12 .* is wrong .* ssl.keystore.password/, keystore(fixture("keytool-ec.p12"), wrong)],
     [/trust\.p12 .* missing.* ssl.truststore.password/, truststore(fixture("trust.p12"))],
