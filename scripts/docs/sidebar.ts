@@ -192,6 +192,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Object storage": "limits/object-storage",
       Mirrors: "limits/mirrors",
       Files: "limits/files",
+      "Sizes and depths": "limits/inputs",
       Security: "limits/security",
     },
     Compatibility: {
