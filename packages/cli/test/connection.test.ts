@@ -372,8 +372,20 @@ describe("the schema registry", () => {
     }
   });
 
+  test("gets the ids that Confluent Cloud needs with a token", async () => {
+    const ids = "--registry-logical-cluster lsrc-1 --registry-identity-pool pool-2";
+    await sordini(
+      `profile set cloud --registry-url ${url} --registry-token-file ~/password ${ids}`,
+    );
+    expect((await connectionOf("--profile cloud"))?.schemaRegistry?.auth).toMatchObject({
+      logicalCluster: "lsrc-1",
+      identityPoolId: "pool-2",
+    });
+  });
+
   test.each([
     ["--registry-ca ~/ca.crt", "also need --registry-url"],
+    ["--registry-identity-pool pool-2", "also need --registry-token-file"],
     ["--registry-url registry:8081", "must be http[s]://"],
     ["--registry-url https://alice:s3cret@registry", "must not contain credentials"],
   ])("rejects %s", async (options, message) => {

@@ -44,9 +44,18 @@ export function checkRegistryOptions(options: SchemaRegistryOptions): void {
   if (auth === undefined) return;
   if (!isObject(auth))
     throw invalid("schemaRegistry.auth must be { username, password } or { token }");
-  const known = "token" in auth ? ["token"] : ["username", "password"];
-  checkOptionNames(auth, { subject: "schemaRegistry.auth", known, required: known });
-  if ("token" in auth) return checkSecret(auth.token, "schemaRegistry.auth.token");
+  const subject = "schemaRegistry.auth";
+  if ("token" in auth) {
+    checkOptionNames(auth, { subject, known: ["token", "logicalCluster", "identityPoolId"] });
+    for (const name of ["logicalCluster", "identityPoolId"] as const) {
+      const id: unknown = auth[name];
+      if (id === undefined || (typeof id === "string" && /^[ -~]+$/.test(id))) continue;
+      throw invalid(`${subject}.${name} must be an id in ASCII, got ${formatValue(id)}`);
+    }
+    return checkSecret(auth.token, "schemaRegistry.auth.token");
+  }
+  const known = ["username", "password"];
+  checkOptionNames(auth, { subject, known, required: known });
   checkTypes(auth, { username: is.string });
   checkSecret(auth.password, "schemaRegistry.auth.password");
 }

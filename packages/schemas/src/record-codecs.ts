@@ -2,10 +2,11 @@
 import { BoundedMap } from "@sordini/base";
 import type { Schema } from "@sordini/model/schemas";
 import { type SchemaCodec, SchemaError } from "./format.ts";
-import { type Frame, readRecordFrame, resolveSchema, schemaIdHeaders } from "./wire.ts";
+import { type Frame, guessRecordFrame, resolveSchema, schemaIdHeaders } from "./wire.ts";
 
 /** A schema's id, or its GUID. */
 type SchemaId = number | string;
+type Side = "key" | "value";
 
 interface Cancellable {
   readonly signal?: AbortSignal | undefined;
@@ -13,7 +14,10 @@ interface Cancellable {
 
 /** The part of the SDK's `SchemaRegistry` that reads schemas. */
 export interface SchemaSource {
-  getSchema(id: number | { readonly guid: string }, options: Cancellable): Promise<Schema>;
+  getSchema(
+    id: number | { readonly guid: string },
+    options: Cancellable & { readonly subject: string },
+  ): Promise<Schema>;
   getVersion(
     subject: string,
     version: number,
@@ -22,6 +26,7 @@ export interface SchemaSource {
 }
 
 export interface EncodedRecord {
+  readonly topic: string;
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers: { readonly size: number; getAll(name: string): (Uint8Array | null)[] };
@@ -39,7 +44,7 @@ export interface Framed extends Frame<SchemaId> {
   readonly codec: SchemaCodec | string;
 }
 
-export type Frames = Readonly<Record<"key" | "value", Framed | null>>;
+export type Frames = Readonly<Record<Side, Framed | null>>;
 
 export interface RecordCodecsOptions {
   readonly registry: () => SchemaSource;
@@ -51,10 +56,13 @@ export interface RecordCodecsOptions {
 const codecsMax = 1_000;
 const warningsMax = 10;
 
-/** A cache of the codecs of schema ids. A string is the reason why a schema cannot be used. */
+/**
+ * A cache of the codecs of schema ids. A string is the reason why a schema cannot be used. In a
+ * registry with contexts, the meaning of an id depends on the subject, so each has its own entries.
+ */
 export class RecordCodecs {
   readonly #options: RecordCodecsOptions;
-  readonly #codecs = new BoundedMap<SchemaId, SchemaCodec | string>(codecsMax);
+  readonly #codecs = new BoundedMap<string, SchemaCodec | string>(codecsMax);
   readonly #warned = new Set<SchemaId>();
 
   constructor(options: RecordCodecsOptions) {
@@ -63,22 +71,25 @@ export class RecordCodecs {
 
   /** Returns undefined if a schema must be fetched with `loadFrames`. */
   cachedFrames(record: EncodedRecord): Frames | undefined {
-    const key = this.#cached(frameOf(record, "key"));
-    const value = this.#cached(frameOf(record, "value"));
+    const key = this.#cached(record, "key");
+    const value = this.#cached(record, "value");
     return key === undefined || value === undefined ? undefined : { key, value };
   }
 
   /** Fetches the schemas that a record names. Rejects if `explain` throws. */
   async loadFrames(record: EncodedRecord): Promise<Frames> {
-    const load = async (frame: Frame<SchemaId> | null) =>
-      frame && { ...frame, codec: await this.load(frame.id) };
-    return { key: await load(frameOf(record, "key")), value: await load(frameOf(record, "value")) };
+    const load = async (side: Side) => {
+      const frame = frameOf(record, side);
+      return frame && { ...frame, codec: await this.load(frame.id, `${record.topic}-${side}`) };
+    };
+    return { key: await load("key"), value: await load("value") };
   }
 
-  /** Fetches a schema unless it is cached. Rejects if `explain` throws. */
-  async load(id: SchemaId): Promise<SchemaCodec | string> {
-    const codec = this.#codecs.get(id) ?? (await this.#fetch(id));
-    this.#codecs.set(id, codec);
+  /** Fetches a schema of the subject's context unless it is cached. Rejects if `explain` throws. */
+  async load(id: SchemaId, subject: string): Promise<SchemaCodec | string> {
+    const key = cacheKey(id, subject);
+    const codec = this.#codecs.get(key) ?? (await this.#fetch(id, subject));
+    this.#codecs.set(key, codec);
     return codec;
   }
 
@@ -97,23 +108,28 @@ export class RecordCodecs {
     return this.#warned.size === warningsMax ? ", and no more warnings" : "";
   }
 
-  #cached(frame: Frame<SchemaId> | null): Framed | null | undefined {
+  #cached(record: EncodedRecord, side: Side): Framed | null | undefined {
+    const frame = frameOf(record, side);
     if (frame === null) return null;
-    const codec = this.#codecs.get(frame.id);
+    const codec = this.#codecs.get(cacheKey(frame.id, `${record.topic}-${side}`));
     return codec === undefined ? undefined : { id: frame.id, payload: frame.payload, codec };
   }
 
-  async #fetch(id: SchemaId): Promise<SchemaCodec | string> {
+  async #fetch(id: SchemaId, subject: string): Promise<SchemaCodec | string> {
     const { signal, explain } = this.#options;
     const registry = this.#options.registry();
     try {
       const key = typeof id === "number" ? id : { guid: id };
-      return await codecOf(await registry.getSchema(key, { signal }), registry, signal);
+      return await codecOf(await registry.getSchema(key, { subject, signal }), registry, signal);
     } catch (error) {
       signal.throwIfAborted();
       return explain(error, id);
     }
   }
+}
+
+function cacheKey(id: SchemaId, subject: string): string {
+  return `${id} ${subject}`;
 }
 
 /** Returns the JSON of a key or value, or the reason why it cannot be decoded. */
@@ -141,15 +157,12 @@ export async function codecOf(
 }
 
 /** Returns the schema id and the payload of a key or value, or null if it names no schema. */
-export function frameOf(record: EncodedRecord, side: "key" | "value"): Frame<SchemaId> | null {
+export function frameOf(record: Omit<EncodedRecord, "topic">, side: Side): Frame<SchemaId> | null {
   const bytes = record[side];
   if (bytes === null) return null;
   const { headers } = record;
   const header = headers.size > 0 ? headers.getAll(schemaIdHeaders[side]).at(-1) : undefined;
-  const frame = readRecordFrame(bytes, header);
-  // Ids start at 1, whereas a small 64-bit integer starts with five zero bytes.
-  if (frame === null || frame.id === 0) return null;
-  return { id: typeof frame.id === "number" ? frame.id : frame.id.guid, payload: frame.payload };
+  return guessRecordFrame(bytes, header);
 }
 
 /**

@@ -1,6 +1,11 @@
 // Confluent's wire format, which says in each key or value which schema it was written with. This
 // module imports no library, so the SDK can use it at no cost.
-import type { ResolvedSchema, Schema } from "@sordini/model/schemas";
+import {
+  inContext,
+  type RegisteredSchema,
+  type ResolvedSchema,
+  type Schema,
+} from "@sordini/model/schemas";
 import { SchemaError } from "./format.ts";
 
 const idMagic = 0;
@@ -54,6 +59,19 @@ export function readRecordFrame(
   return { id: frame.id, payload: Buffer.concat([frame.payload, bytes]) };
 }
 
+/**
+ * Like `readRecordFrame`, for a program that does not know whether the bytes have a schema. A
+ * string is a GUID. Ids start at 1, whereas a small 64-bit integer starts with five zero bytes.
+ */
+export function guessRecordFrame(
+  bytes: Uint8Array,
+  header: Uint8Array | null | undefined,
+): Frame<number | string> | null {
+  const frame = readRecordFrame(bytes, header);
+  if (frame === null || frame.id === 0) return null;
+  return { id: typeof frame.id === "number" ? frame.id : frame.id.guid, payload: frame.payload };
+}
+
 function readGuidFrame(header: Uint8Array): Frame<{ readonly guid: string }> | null {
   if (header.length < guidPrefixBytes || header[0] !== guidMagic) return null;
   const hex = Buffer.from(header.subarray(1, guidPrefixBytes)).toString("hex");
@@ -61,25 +79,27 @@ function readGuidFrame(header: Uint8Array): Frame<{ readonly guid: string }> | n
   return { id: { guid }, payload: header.subarray(guidPrefixBytes) };
 }
 
+type SchemaInContext = Schema & Pick<RegisteredSchema, "context">;
+
 /**
  * Collects the texts of everything that a schema references, each after its own dependencies. A
  * name is fetched once, which also ends cycles. Rejects if `getVersion` does, and with SchemaError
  * if there are more than 1,000 dependencies.
  */
 export async function resolveSchema(
-  schema: Schema,
-  getVersion: (subject: string, version: number) => Promise<Schema>,
+  schema: SchemaInContext,
+  getVersion: (subject: string, version: number) => Promise<SchemaInContext>,
 ): Promise<ResolvedSchema> {
   const names = new Set<string>();
   const dependencies: { name: string; schema: string }[] = [];
-  const collect = async ({ references }: Schema): Promise<void> => {
+  const collect = async ({ references, context }: SchemaInContext): Promise<void> => {
     for (const { name, subject, version } of references) {
       if (names.has(name)) continue;
       if (names.size === dependenciesMax) {
         throw new SchemaError(`The schema references more than ${dependenciesMax} other schemas`);
       }
       names.add(name);
-      const dependency = await getVersion(subject, version);
+      const dependency = await getVersion(inContext(subject, context), version);
       await collect(dependency);
       dependencies.push({ name, schema: dependency.schema });
     }

@@ -1,5 +1,5 @@
 import { isTooLargeToParse } from "@sordini/base";
-import { readRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
+import { guessRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
 import { Filter } from "./filter.ts";
 import { keyMatcher } from "./key.ts";
 import type { SearchedRecord } from "./record.ts";
@@ -63,7 +63,7 @@ export class Matcher {
 
 function hasKeyPayload({ key, headers }: SearchedRecord, { bytes, schemas }: KeyPayload): boolean {
   const header = headers.findLast((each) => each.key === schemaIdHeaders.key);
-  const frame = key && readRecordFrame(key, header?.value);
+  const frame = key && guessRecordFrame(key, header?.value);
   if (frame === null || Buffer.compare(frame.payload, bytes) !== 0) return false;
-  return schemas.has(typeof frame.id === "number" ? frame.id : frame.id.guid);
+  return schemas.has(frame.id);
 }

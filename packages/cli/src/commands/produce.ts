@@ -98,7 +98,7 @@ async function run(context: Context, command: Command): Promise<void> {
     // Fail on an unknown topic before looking up its schemas or consuming any input.
     await producer.ready(topic, { signal: stop });
     const { encode } = await recordEncoding({ client, topic, options, signal: stop });
-    const parse = lineParser(options, { client, signal: stop, isFormatChosen });
+    const parse = lineParser(options, { client, topic, signal: stop, isFormatChosen });
     const verbose = options.verbose === true;
     const outcome = await produceLines(context, { producer, topic, parse, encode, verbose, stop });
     conclude(context, outcome, { acks, stop });

@@ -66,10 +66,20 @@ export function streamsGet(context: Context): Command {
       );
       const decoder = new RecordDecoder({ client, mode: "auto", stderr: context.stderr, signal });
       const items: Row[] = [];
-      for (const { window, timeMs, bytes, schemaIdHeader } of values) {
+      for (const { window, timeMs, bytes, schemaIdHeader, sourceTopic } of values) {
         const headers = { size: 1, getAll: () => [schemaIdHeader] };
-        const record = { topic, partition, offset: null, key: null, value: bytes, headers };
-        const { decodedValue } = await decoder.decode({ ...record, what: "an entry" });
+        const record = {
+          topic: sourceTopic ?? topic,
+          partition,
+          offset: null,
+          key: null,
+          value: bytes,
+          headers,
+        };
+        const { decodedValue } = await decoder.decode({
+          ...record,
+          what: sourceTopic === null ? "an entry" : "a stored record",
+        });
         const buffer = Buffer.from(decodedValue?.json ?? bytes);
         const content = isUtf8(buffer)
           ? { value: buffer.toString() }

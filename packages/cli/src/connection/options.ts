@@ -25,6 +25,8 @@ export interface ConnectionOptions {
   readonly registryUser?: string;
   readonly registryPasswordFile?: string;
   readonly registryTokenFile?: string;
+  readonly registryLogicalCluster?: string;
+  readonly registryIdentityPool?: string;
 }
 
 /**
@@ -105,6 +107,8 @@ export function registryOptions(): Option[] {
       "--registry-token-file",
       "Log in to the registry with the token in a file",
     ).conflicts(["registryUser", "registryPasswordFile"]),
+    new Option("--registry-logical-cluster <id>", "With a token, Confluent Cloud's registry id"),
+    new Option("--registry-identity-pool <id>", "With a token, Confluent Cloud's identity pool"),
   ];
 }
 

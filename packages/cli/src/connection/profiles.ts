@@ -33,6 +33,8 @@ const profileFields = [
   "registryPassword",
   "registryPasswordFile",
   "registryTokenFile",
+  "registryLogicalCluster",
+  "registryIdentityPool",
 ] as const satisfies readonly (keyof Profile)[];
 
 /**

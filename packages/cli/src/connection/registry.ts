@@ -53,7 +53,18 @@ function authOf(
   if (username === undefined && given.registryPasswordFile !== undefined) {
     throw new UserError("--registry-password-file also needs --registry-user");
   }
-  if (registryTokenFile !== undefined) return { token: renewableToken(registryTokenFile) };
+  if (registryTokenFile !== undefined) {
+    return {
+      token: renewableToken(registryTokenFile),
+      logicalCluster: given.registryLogicalCluster ?? saved.registryLogicalCluster,
+      identityPoolId: given.registryIdentityPool ?? saved.registryIdentityPool,
+    };
+  }
+  if ((given.registryLogicalCluster ?? given.registryIdentityPool) !== undefined) {
+    throw new UserError(
+      "--registry-logical-cluster and --registry-identity-pool also need --registry-token-file",
+    );
+  }
   if (username === undefined) return undefined;
   const password =
     passwordIn(given) ||

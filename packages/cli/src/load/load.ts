@@ -142,8 +142,8 @@ async function check(checking: Checking) {
 }
 
 async function sourceOf(source: Checking & SourceOptions): Promise<Source> {
-  const { client, options, isFormatChosen, stop } = source;
+  const { client, topic, options, isFormatChosen, stop } = source;
   if (options.input === "csv") return (await import("./csv-source.ts")).csvSource(source);
   if (options.input === "json") return (await import("./json-source.ts")).jsonSource(source);
-  return lineSource(lineParser(options, { client, signal: stop, isFormatChosen }), source);
+  return lineSource(lineParser(options, { client, topic, signal: stop, isFormatChosen }), source);
 }

@@ -3,7 +3,7 @@
 import type { Bytes, OutgoingRecord, RecordSide } from "@sordini/client";
 import { isArray, isObject, type Json, JsonNumber, parseJson } from "@sordini/schemas/exact-json";
 import type { RecordCodecs } from "@sordini/schemas/record-codecs";
-import { readRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
+import { guessRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
 import { messageOf, UserError } from "../errors.ts";
 
 /** Returns the schema id and the payload of a key or value, or null if it names no schema. */
@@ -11,18 +11,21 @@ export function frameIn(record: OutgoingRecord, side: RecordSide) {
   const bytesOf = (part: Bytes) => (typeof part === "string" ? Buffer.from(part) : part);
   const headers = record.headers as readonly (readonly [string, Bytes | null])[] | undefined;
   const id = headers?.findLast(([name]) => name === schemaIdHeaders[side])?.[1];
-  return readRecordFrame(bytesOf(record[side] ?? ""), id ? bytesOf(id) : null);
+  return guessRecordFrame(bytesOf(record[side] ?? ""), id ? bytesOf(id) : null);
 }
 
 /** Rejects with a UserError that continues "line 7" unless `decoded` is what the bytes mean. */
 export async function checkDecoded(
   record: OutgoingRecord,
-  { side, decoded, codecs }: { side: RecordSide; decoded: Json; codecs: RecordCodecs },
+  {
+    topic,
+    side,
+    decoded,
+    codecs,
+  }: { topic: string; side: RecordSide; decoded: Json; codecs: RecordCodecs },
 ): Promise<void> {
   const { id, payload = new Uint8Array() } = frameIn(record, side) ?? {};
-  const codec = id
-    ? await codecs.load(typeof id === "number" ? id : id.guid)
-    : `the ${side} has no schema id`;
+  const codec = id ? await codecs.load(id, `${topic}-${side}`) : `the ${side} has no schema id`;
   let problem = `that differs from the ${side}'s bytes`;
   try {
     if (typeof codec === "string") throw new UserError(codec);

@@ -38,6 +38,7 @@ export interface LineFormat {
 
 interface ParserContext {
   readonly client: ClientApi;
+  readonly topic: string;
   readonly signal: AbortSignal;
   /** Whether `-i` chose the format. Otherwise, input that is clearly not lines is refused. */
   readonly isFormatChosen: boolean;
@@ -130,7 +131,7 @@ export function isConsumedRecord(value: unknown): boolean {
   return names.length > 1 && names.every((name) => fieldNames.includes(name));
 }
 
-function jsonlParser(format: LineFormat, { client, signal }: ParserContext): LineParser {
+function jsonlParser(format: LineFormat, { client, topic, signal }: ParserContext): LineParser {
   const registry = () => client.schemaRegistry();
   const codecs = new RecordCodecs({ registry, signal, explain: messageOf });
   const withDecoded = async (line: Uint8Array, fields: Record<string, unknown>) => {
@@ -141,7 +142,9 @@ function jsonlParser(format: LineFormat, { client, signal }: ParserContext): Lin
       const bytes = bytesIn(fields, side);
       if (bytes !== undefined) {
         const record = { value: null, [side]: bytes, headers: headersIn(fields) };
-        await checkDecoded(record, { side, decoded, codecs });
+        // The id was decoded in the registry context of the topic that the line was read from.
+        const source = typeof fields["topic"] === "string" ? fields["topic"] : topic;
+        await checkDecoded(record, { topic: source, side, decoded, codecs });
         continue;
       }
       // The topic's schema encodes it, and its id replaces one in a header.

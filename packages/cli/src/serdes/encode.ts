@@ -124,8 +124,9 @@ async function findSchema(side: RecordSide, { client, topic, options, signal }: 
   const choice = options[`${side}Schema`];
   if (choice === "none") return null;
   const registry = client.schemaRegistry();
-  if (choice !== undefined && "id" in choice) return registry.getSchema(choice.id, { signal });
   const subject = `${topic}-${side}`;
+  if (choice !== undefined && "id" in choice)
+    return registry.getSchema(choice.id, { subject, signal });
   const lookUp = () => registry.getVersion(subject, choice?.version ?? "latest", { signal });
   if (choice !== undefined || options[`${side}Message`] !== undefined) return lookUp();
   const { input, keySeparator, fixedKey, keyField } = options;

@@ -1,7 +1,13 @@
 // Checks typed topics by running the same steps as a producer, against a view of the registry that
 // keeps new versions in memory (docs/design/requests.md#registry).
 
-import type { CompatibilityResult, Schema, SchemaVersion } from "@sordini/model/schemas";
+import {
+  type CompatibilityResult,
+  contextOf,
+  inContext,
+  type Schema,
+  type SchemaVersion,
+} from "@sordini/model/schemas";
 import { SchemaError } from "@sordini/schemas/format";
 import { resolveSchema } from "@sordini/schemas/wire";
 import { type ErrorCode, SordiniError } from "../errors.ts";
@@ -89,7 +95,10 @@ class DryRun {
     const problem = `can be unreadable for consumers with version ${version} of "${subject}".`;
     const noOrder = "New consumers can fail on the old records too, so use a new topic.";
     if (stored.schemaType !== added.schemaType) return `${problem} ${noOrder}`;
-    const [old, own] = await Promise.all([this.#resolve(stored), this.#resolve(added)]);
+    const [old, own] = await Promise.all([
+      this.#resolve(subject, stored),
+      this.#resolve(subject, added),
+    ]);
     try {
       const reasons = findFailures({ reader: old, writer: own }).map(({ message }) => message);
       if (reasons.length === 0) return null;
@@ -103,7 +112,7 @@ class DryRun {
 
   viewFor(compare: Compare): SerdeRegistry {
     return {
-      getSchema: (id) => this.#registry.getSchema(id, this.#call),
+      getSchema: (id, options) => this.#registry.getSchema(id, { ...options, ...this.#call }),
       getVersion: this.#getVersion,
       lookUp: this.#lookUp,
       register: (subject, schema, { normalize }) =>
@@ -120,7 +129,7 @@ class DryRun {
     const textOf = (each: Schema) => JSON.stringify([each.schema, each.references]);
     const planned = this.#plannedIn(subject).find((each) => textOf(each) === textOf(schema));
     if (planned !== undefined) return planned;
-    if (this.#refersToPlanned(schema)) {
+    if (this.#refersToPlanned(subject, schema)) {
       throw new SordiniError("SCHEMA_NOT_FOUND", `Schema not found in subject "${subject}"`);
     }
     return this.#registry.lookUp(subject, schema, { ...options, ...this.#call });
@@ -137,7 +146,7 @@ class DryRun {
       throw new SordiniError("REGISTRY_OPERATION_NOT_PERMITTED", message);
     }
     const { isCompatible, messages } =
-      this.#refersToPlanned(schema) || this.#plannedIn(subject).length > 0
+      this.#refersToPlanned(subject, schema) || this.#plannedIn(subject).length > 0
         ? await this.#checkLocally(subject, schema, compare)
         : await this.#registry.checkCompatibility(subject, schema, { normalize, ...this.#call });
     if (!isCompatible) {
@@ -171,7 +180,7 @@ class DryRun {
     const inherited = stored === undefined ? undefined : await this.#getVersion(subject, stored);
     const group =
       groupOf(overrideMetadata) ?? groupOf(inherited?.metadata) ?? groupOf(defaultMetadata);
-    const own = await this.#resolve(schema);
+    const own = await this.#resolve(subject, schema);
     const messages: string[] = [];
     for (const version of versions) {
       const found = await this.#getVersion(subject, version);
@@ -181,7 +190,7 @@ class DryRun {
         break;
       }
       if (compare === undefined) throw invalid(`The serde for "${subject}" cannot compare schemas`);
-      const old = await this.#resolve(found);
+      const old = await this.#resolve(subject, found);
       if (!level.startsWith("FORWARD")) {
         for (const { message } of compare({ reader: own, writer: old, strictness })) {
           messages.push(`The new schema cannot read data of version ${version}: ${message}`);
@@ -208,14 +217,16 @@ class DryRun {
     return [...stored, ...planned].sort((a, b) => b - a);
   }
 
-  #resolve(schema: Schema) {
-    return resolveSchema(schema, (subject, version) =>
+  #resolve(owner: string, schema: Schema) {
+    return resolveSchema({ context: contextOf(owner), ...schema }, (subject, version) =>
       this.#getVersion(subject, version, { deleted: true }),
     );
   }
 
-  #refersToPlanned({ references }: Schema): boolean {
-    return references.some(({ subject, version }) => this.#findPlanned(subject, version));
+  #refersToPlanned(owner: string, { references }: Schema): boolean {
+    return references.some(({ subject, version }) =>
+      this.#findPlanned(inContext(subject, contextOf(owner)), version),
+    );
   }
 
   #findPlanned(subject: string, version: number | "latest"): SchemaVersion | undefined {

@@ -85,7 +85,7 @@ async function exchange(
     headers: {
       accept: `${mediaType}, application/json`,
       ...(body && { "content-type": mediaType }),
-      ...(auth && { authorization: await authorizationOf(auth) }),
+      ...(auth && (await headersOf(auth))),
     },
   });
   if (outgoing.reusedSocket && !signal.aborted) onReused();
@@ -103,10 +103,18 @@ async function exchange(
   return { status: response.statusCode ?? 0, text: Buffer.concat(chunks).toString() };
 }
 
-async function authorizationOf(auth: NonNullable<SchemaRegistryOptions["auth"]>): Promise<string> {
+async function headersOf(auth: NonNullable<SchemaRegistryOptions["auth"]>) {
   const read = async (secret: Secret) => (typeof secret === "string" ? secret : secret());
-  if ("token" in auth) return `Bearer ${await read(auth.token)}`;
-  return `Basic ${Buffer.from(`${auth.username}:${await read(auth.password)}`).toString("base64")}`;
+  if (!("token" in auth)) {
+    const login = Buffer.from(`${auth.username}:${await read(auth.password)}`);
+    return { authorization: `Basic ${login.toString("base64")}` };
+  }
+  const { token, logicalCluster, identityPoolId } = auth;
+  return {
+    authorization: `Bearer ${await read(token)}`,
+    ...(logicalCluster && { "target-sr-cluster": logicalCluster }),
+    ...(identityPoolId && { "confluent-identity-pool-id": identityPoolId }),
+  };
 }
 
 /** Returns undefined for a body that is not JSON, such as the error page of a proxy. */

@@ -25,6 +25,7 @@ import type { NewSchema, RegistryCallOptions } from "../types/schema-registry.ts
 const fieldTypes = {
   guid: is.string,
   prefix: is.string,
+  context: is.string,
   normalize: is.boolean,
   deleted: is.boolean,
   permanent: is.boolean,

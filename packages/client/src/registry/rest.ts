@@ -1,18 +1,24 @@
-import type {
-  CompatibilityLevel,
-  CompatibilitySetting,
-  Referrer,
-  RegisteredSchema,
-  RegistryLeaderOperation,
-  RegistryRequest,
-  RegistryResponse,
-  Schema,
-  SchemaVersion,
-  SubjectVersion,
+import { startInParallel } from "@sordini/base";
+import {
+  type CompatibilityLevel,
+  type CompatibilitySetting,
+  contextOf,
+  type FoundSchema,
+  type ListSchemasRequest,
+  type Referrer,
+  type RegisteredSchema,
+  type RegistryLeaderOperation,
+  type RegistryRequest,
+  type RegistryResponse,
+  type Schema,
+  type SchemaDetails,
+  type SchemaVersion,
+  type SubjectVersion,
 } from "@sordini/model/schemas";
-import { SordiniError } from "../errors.ts";
+import { type ErrorCode, SordiniError } from "../errors.ts";
 import type { SchemaRegistryOptions } from "../types/schema-registry.ts";
 import { type HttpRequest, requestJson } from "./http.ts";
+import { fetchPages, type Range } from "./rest-lists.ts";
 
 // Runs the registry's operations through Confluent's REST API. It relies only on the fields that
 // old versions and other implementations have too.
@@ -27,6 +33,9 @@ type Send = <Result>(
 
 type SchemaJson = Partial<SchemaVersion> & { readonly schema: string; readonly maxId?: number };
 type VersionJson = SchemaJson & SubjectVersion & { readonly id: number };
+
+/** The most requests that one listing has in flight. */
+const requestsInFlightMax = 8;
 
 /** Makes one attempt to run an operation. */
 export function runOverRest<Name extends RegistryLeaderOperation>(
@@ -76,49 +85,56 @@ const operations: {
   },
   lookUpSchema: async ({ subject, schema, ...query }, send) =>
     toVersion(await send("POST", ["subjects", subject], { query, body: toBody(schema) })),
-  async checkSchemaCompatibility({ subject, schema, version = null, normalize }, send) {
-    const result = await send<{ is_compatible: boolean; messages?: string[] }>(
+  async checkSchemaCompatibility(request, send) {
+    const { subject, schema, version = null, normalize } = request;
+    const checking = send<{ is_compatible: boolean; messages?: string[] }>(
       "POST",
       ["compatibility", "subjects", subject, "versions", version],
       { query: { normalize, verbose: true }, body: toBody(schema) },
     );
-    return { isCompatible: result.is_compatible, messages: result.messages ?? [] };
+    const result = await (version === null ? nullOn("UNSUPPORTED_VERSION", checking) : checking);
+    if (result) return { isCompatible: result.is_compatible, messages: result.messages ?? [] };
+    // Redpanda requires a version, but applies a transitive level to the earlier versions too.
+    const versions = await versionNumbersOf({ subject }, send);
+    if (versions.length === 0) return { isCompatible: true, messages: [] };
+    return operations.checkSchemaCompatibility({ ...request, version: "latest" }, send);
   },
 
-  async getSchema({ subject, fetchMaxId, ...key }, send) {
-    const id = "id" in key ? key.id : await idOfGuid(key.guid, send);
-    const query = { subject, fetchMaxId };
-    const json = await send<SchemaJson>("GET", ["schemas", "ids", id], { query });
-    const { version, maxId } = json;
-    return {
-      ...toRegistered({ ...json, ...key, id }),
-      // Confluent's registry names another subject if the requested one lacks the schema.
-      ...(version && json.subject === subject && { version }),
-      ...(maxId && { maxId }),
-    };
-  },
+  getSchema: (request, send) =>
+    "id" in request ? getById(request, send) : getByGuid(request, send),
   getSchemaVersion: async ({ subject, version, ...query }, send) =>
     toVersion(await send("GET", ["subjects", subject, "versions", version], { query })),
   async listSubjects({ prefix = "", deleted }, send) {
     const query = { subjectPrefix: prefix, deleted };
-    const subjects = await send<string[]>("GET", ["subjects"], { query });
+    const subjects = await list<string>(["subjects"], query, send);
     // Some registries ignore the prefix.
     return subjects.filter((subject) => subject.startsWith(prefix)).sort();
   },
   listSchemaVersions: ({ subject, ...query }, send) =>
-    send("GET", ["subjects", subject, "versions"], { query }),
-  async listSchemas({ prefix = "", ...others }, send) {
-    const query = { subjectPrefix: prefix, ...others };
-    const versions = await send<VersionJson[]>("GET", ["schemas"], { query });
-    return versions.filter(({ subject }) => subject.startsWith(prefix)).map(toVersion);
+    list(["subjects", subject, "versions"], query, send),
+  async listSchemas(request, send) {
+    const { prefix = "", deleted, latestOnly, offset = 0, limit = Infinity } = request;
+    const query = { subjectPrefix: prefix, deleted, latestOnly };
+    const fetchPage = (range: Range) =>
+      send<VersionJson[]>("GET", ["schemas"], { query: { ...query, ...range } });
+    const listed = await nullOn("UNSUPPORTED_VERSION", fetchPages(fetchPage, request));
+    if (listed === null) return listBySubject(request, send);
+    const hasPrefix = ({ subject }: VersionJson) => subject.startsWith(prefix);
+    let versions = listed.filter(hasPrefix);
+    // Apicurio applies the limit before the prefix, so a short result may lack some versions.
+    if (prefix !== "" && offset === 0 && limit !== Infinity && versions.length < limit) {
+      versions = (await fetchPages(fetchPage)).filter(hasPrefix);
+    }
+    return versions.slice(0, limit).map(toVersion);
   },
-  listSchemaUses: ({ id, ...query }, send) =>
-    send("GET", ["schemas", "ids", id, "versions"], { query }),
+  listSchemaUses: ({ id, deleted, context }, send) =>
+    list(["schemas", "ids", id, "versions"], { deleted, subject: context }, send),
   async listSchemaReferrers({ subject, version, deleted }, send) {
     const path = ["subjects", subject, "versions", version, "referencedby"];
+    const context = contextOf(subject);
     const referrers: Referrer[] = [];
-    for (const id of await send<number[]>("GET", path, { query: { deleted } })) {
-      const uses = await operations.listSchemaUses({ id, deleted }, send);
+    for (const id of await list<number>(path, { deleted }, send)) {
+      const uses = await operations.listSchemaUses({ id, deleted, context }, send);
       referrers.push(...uses.map((use) => ({ ...use, id })));
     }
     return referrers;
@@ -143,15 +159,86 @@ const operations: {
   clearRegistryMode: ({ subject }, send) => send("DELETE", ["mode", subject]),
 };
 
-/** A registry without GUIDs has no such schema, so only the record that names one fails. */
-async function idOfGuid(guid: string, send: Send): Promise<number> {
-  try {
-    const [found] = await send<{ id: number }[]>("GET", ["schemas", "guids", guid, "ids"]);
-    if (found !== undefined) return found.id;
-  } catch (error) {
-    if (!(error instanceof SordiniError) || error.code !== "UNSUPPORTED_VERSION") throw error;
+async function getById(
+  { id, subject, fetchMaxId }: SchemaDetails & { readonly id: number },
+  send: Send,
+): Promise<FoundSchema> {
+  const get = (scope: string | undefined) =>
+    send<SchemaJson>("GET", ["schemas", "ids", id], { query: { subject: scope, fetchMaxId } });
+  // A registry may refuse an id that the subject lacks, although the subject's context has it.
+  const inSubject = subject ? await nullOn("SCHEMA_NOT_FOUND", get(subject)) : null;
+  const json = inSubject ?? (await get(contextOf(subject ?? "")));
+  const { version, maxId } = json;
+  return {
+    ...toRegistered({ ...json, id }, contextOf(json.subject ?? subject ?? "")),
+    // Confluent's registry names another subject if the requested one lacks the schema.
+    ...(version && json.subject === subject && { version }),
+    ...(maxId && { maxId }),
+  };
+}
+
+async function getByGuid(
+  { guid, subject = "" }: SchemaDetails & { readonly guid: string },
+  send: Send,
+): Promise<FoundSchema> {
+  const path = ["schemas", "guids", guid];
+  const listing = send<{ context?: string; id: number }[]>("GET", [...path, "ids"]);
+  // A registry without GUIDs has no such schema, so only the record that names one fails.
+  const ids = ((await nullOn("UNSUPPORTED_VERSION", listing)) ?? []).map(({ id, context }) => {
+    return { id, context: contextOf(`:${context}:`) };
+  });
+  const found = ids.find(({ context }) => context === contextOf(subject)) ?? ids[0];
+  if (found === undefined) {
+    throw new SordiniError("SCHEMA_NOT_FOUND", `The registry has no schema with the GUID ${guid}`);
   }
-  throw new SordiniError("SCHEMA_NOT_FOUND", `The registry has no schema with the GUID ${guid}`);
+  const json = await send<SchemaJson>("GET", path);
+  return toRegistered({ ...json, guid, id: found.id }, found.context);
+}
+
+function list<Item>(path: Parameters<Send>[1], query: Query, send: Send): Promise<Item[]> {
+  return fetchPages((range) => send<Item[]>("GET", path, { query: { ...query, ...range } }));
+}
+
+/** Lists schemas in a registry without `GET /schemas`, such as Redpanda's. */
+async function listBySubject(request: ListSchemasRequest, send: Send): Promise<SchemaVersion[]> {
+  const { prefix, deleted, latestOnly, offset = 0, limit = Infinity } = request;
+  const subjects = await operations.listSubjects({ prefix, deleted }, send);
+  const names: Pick<SchemaVersion, "subject" | "version" | "deleted">[] = [];
+  for (let at = 0; at < subjects.length && names.length < offset + limit;) {
+    const batch = subjects.slice(at, (at += requestsInFlightMax)).map(async (subject) => {
+      const all = await versionNumbersOf({ subject, deleted }, send);
+      const active = new Set(deleted ? await versionNumbersOf({ subject }, send) : all);
+      const wanted = latestOnly ? all.slice(-1) : all;
+      return wanted.map((version) => ({ subject, version, deleted: !active.has(version) }));
+    });
+    for (const name of (await Promise.all(batch)).flat()) names.push(name);
+  }
+  const versions: SchemaVersion[] = [];
+  const wanted = names.slice(offset, offset + limit).entries();
+  await Promise.all(
+    startInParallel(wanted, requestsInFlightMax, async ([index, name]) => {
+      // A version that has been soft-deleted since it was listed must not fail the listing.
+      const found = await operations.getSchemaVersion({ ...name, deleted: true }, send);
+      versions[index] = { ...found, ...name };
+    }),
+  );
+  return versions;
+}
+
+/** Resolves to the numbers in ascending order. A subject that does not exist has none. */
+async function versionNumbersOf(request: RegistryRequest<"listSchemaVersions">, send: Send) {
+  const numbers = await nullOn("SUBJECT_NOT_FOUND", operations.listSchemaVersions(request, send));
+  return numbers?.toSorted((a, b) => a - b) ?? [];
+}
+
+/** Resolves to null if the request fails with this code. */
+async function nullOn<Result>(code: ErrorCode, request: Promise<Result>): Promise<Result | null> {
+  try {
+    return await request;
+  } catch (error) {
+    if (error instanceof SordiniError && error.code === code) return null;
+    throw error;
+  }
 }
 
 /** Omits the defaults, because an old registry refuses the fields that it does not know. */
@@ -163,7 +250,10 @@ function toBody({ schemaType, references, ...others }: Schema): object {
   };
 }
 
-function toRegistered(json: SchemaJson & { readonly id: number }): RegisteredSchema {
+function toRegistered(
+  json: SchemaJson & { readonly id: number },
+  context: string,
+): RegisteredSchema {
   const { id, guid, schemaType, schema, references, metadata } = json;
   return {
     id,
@@ -172,12 +262,13 @@ function toRegistered(json: SchemaJson & { readonly id: number }): RegisteredSch
     schema,
     references: references ?? [],
     ...(metadata && { metadata }),
+    ...(context !== "" && { context }),
   };
 }
 
 function toVersion(json: VersionJson): SchemaVersion {
   const { subject, version, deleted } = json;
-  return { ...toRegistered(json), subject, version, deleted: deleted ?? false };
+  return { ...toRegistered(json, contextOf(subject)), subject, version, deleted: deleted ?? false };
 }
 
 /** The name of the level's field depends on the request and on the registry. */

@@ -111,7 +111,8 @@ function listingMethods(calls: RegistryCalls) {
       return calls.call("listSchemas", request, options);
     },
     async listUses(id, options = {}) {
-      return calls.call("listSchemaUses", { id, ...fieldsOf(options, ["deleted"]) }, options);
+      const request = { id, ...fieldsOf(options, ["deleted", "context"]) };
+      return calls.call("listSchemaUses", request, options);
     },
     async listReferrers(subject, version, options = {}) {
       const request = { subject, version, ...fieldsOf(options, ["deleted"]) };

@@ -1,6 +1,12 @@
 // The part of the Avro, Protobuf and JSON Schema serdes that talks to the registry, and that reads
 // and writes Confluent's wire format.
-import type { ResolvedSchema, Schema, SchemaVersion } from "@sordini/model/schemas";
+import {
+  contextOf,
+  inContext,
+  type ResolvedSchema,
+  type Schema,
+  type SchemaVersion,
+} from "@sordini/model/schemas";
 import { SchemaError } from "@sordini/schemas/format";
 import { allowingMisspellings } from "@sordini/schemas/spelling";
 import { readRecordFrame, resolveSchema, schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
@@ -80,7 +86,8 @@ function registeredPreparation<Received>(
       return JSON.stringify([subjectOf(options, use), autoRegister, normalize, format.local]);
     },
     prepareFramer: (context) => prepareFramer(format, options, context),
-    prepareDecoder: (id, context) => prepareDecoder(format, id, context),
+    prepareDecoder: (id, context) =>
+      prepareDecoder(format, { id, subject: subjectOf(options, context) }, context),
     schemaIdOf(bytes, headers, side) {
       const { id } = frameOf(bytes, headers, side);
       return typeof id === "number" ? id : id.guid;
@@ -130,8 +137,11 @@ async function prepareFramer(
   }
 }
 
-function subjectOf({ subject }: RegistryOptions, use: { topic: string; side: RecordSide }): string {
-  return typeof subject === "function" ? subject(use) : (subject ?? `${use.topic}-${use.side}`);
+function subjectOf(
+  { subject }: RegistryOptions,
+  { topic, side }: Pick<SerdeContext, "topic" | "side">,
+): string {
+  return typeof subject === "function" ? subject({ topic, side }) : (subject ?? `${topic}-${side}`);
 }
 
 /** Finds or registers one schema, after the schemas that it refers to. */
@@ -150,7 +160,7 @@ class Registration {
     const { autoRegister = true, normalize } = this.#options;
     const references = [];
     for (const reference of local.references) {
-      references.push(await this.#referenceTo(reference, local));
+      references.push(await this.#referenceTo(reference, local, contextOf(subject)));
     }
     const schema = { ...local, references };
     try {
@@ -163,13 +173,18 @@ class Registration {
     }
   }
 
-  async #referenceTo(reference: ReferencedSchema<string>, { schemaType }: LocalSchema) {
+  async #referenceTo(
+    reference: ReferencedSchema<string>,
+    { schemaType }: LocalSchema,
+    context: string,
+  ) {
     const { name, subject = name, schema, references = [] } = reference;
-    const key = `${subject}\n${schema}`;
+    const qualified = inContext(subject, context);
+    const key = `${qualified}\n${schema}`;
     const version =
       reference.version ??
       this.#versions.get(key) ??
-      (await this.versionOf(subject, { schemaType, schema, references })).version;
+      (await this.versionOf(qualified, { schemaType, schema, references })).version;
     this.#versions.set(key, version);
     return { name, subject, version };
   }
@@ -177,12 +192,14 @@ class Registration {
 
 async function prepareDecoder<Received>(
   format: RegisteredFormat<Received>,
-  id: SchemaId,
+  { id, subject }: { readonly id: SchemaId; readonly subject: string },
   context: SerdeContext,
 ): Promise<Decoder<Received>> {
   const { registry, side } = context;
   try {
-    const writer = await registry.getSchema(typeof id === "number" ? id : { guid: id });
+    const writer = await registry.getSchema(typeof id === "number" ? id : { guid: id }, {
+      subject,
+    });
     const read = format.readerOf(await resolve(writer, format.local, registry), context);
     return (bytes, headers) => read(frameOf(bytes, headers, side).payload);
   } catch (cause) {

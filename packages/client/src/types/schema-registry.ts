@@ -20,10 +20,17 @@ import type { TopicDefinition } from "./topic.ts";
 export interface SchemaRegistryOptions {
   /** For example `https://registry:8081`. It may have a path. */
   readonly url: string;
-  /** Basic or bearer authentication. A function is called for each request. */
+  /**
+   * Basic or bearer authentication. A function is called for each request. With a token, Confluent
+   * Cloud also needs the ids of the registry (`lsrc-…`) and of the identity pool (`pool-…`).
+   */
   readonly auth?:
     | { readonly username: string; readonly password: Secret }
-    | { readonly token: Secret }
+    | {
+        readonly token: Secret;
+        readonly logicalCluster?: string | undefined;
+        readonly identityPoolId?: string | undefined;
+      }
     | undefined;
   /** The certificates for an `https` URL. The client's own `tls` applies only to brokers. */
   readonly tls?: TlsOptions | undefined;
@@ -88,7 +95,7 @@ export interface SchemaRegistry {
   /** Returns the versions of all subjects that the caller may describe, by subject and version. */
   listSchemas(options?: ListSchemasOptions): Promise<readonly SchemaVersion[]>;
   /** Returns the versions that have the schema with this id. */
-  listUses(id: number, options?: RegistryReadOptions): Promise<readonly SubjectVersion[]>;
+  listUses(id: number, options?: ListUsesOptions): Promise<readonly SubjectVersion[]>;
   /** Returns the versions that reference this one. */
   listReferrers(
     subject: string,
@@ -184,10 +191,19 @@ export interface RegistryReadOptions extends RegistryCallOptions {
 
 /** Options for `getSchema`. */
 export interface GetSchemaOptions extends RegistryCallOptions {
-  /** If this subject has the schema, the result has its `version`. */
+  /**
+   * If this subject has the schema, the result has its `version`. In a registry with contexts, the
+   * subject also selects the context of the id.
+   */
   readonly subject?: string | undefined;
   /** @internal Whether the result has `maxId`. Default: false. */
   readonly fetchMaxId?: boolean | undefined;
+}
+
+/** Options for `listUses`. */
+export interface ListUsesOptions extends RegistryReadOptions {
+  /** The `context` of the schema, in a registry that has contexts. Default: the default context. */
+  readonly context?: string | undefined;
 }
 
 /** Options for `register`. */

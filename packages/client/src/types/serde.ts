@@ -112,7 +112,10 @@ export interface SerdeContext {
 export interface SerdeRegistry {
   register(subject: string, schema: Schema, options: Normalizing): Promise<SchemaVersion>;
   lookUp(subject: string, schema: Schema, options: Normalizing): Promise<SchemaVersion>;
-  getSchema(id: number | { readonly guid: string }): Promise<FoundSchema>;
+  getSchema(
+    id: number | { readonly guid: string },
+    options?: { readonly subject: string },
+  ): Promise<FoundSchema>;
   getVersion(
     subject: string,
     version: number | "latest",

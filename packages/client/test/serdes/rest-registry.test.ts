@@ -37,11 +37,24 @@ test("a registry needs neither GUIDs nor any other optional field", async () => 
 test("a busy registry is retried with a fresh token, as is a login that has worked", async () => {
   const statuses = [401, 503, 429, 200, 401];
   let count = 0;
-  const respond: Respond = ({ headers }) => [statuses.shift() ?? 200, [headers.authorization]];
+  const respond: Respond = ({ headers }) => [
+    statuses.shift() ?? 200,
+    { mode: headers.authorization },
+  ];
   await using client = await clientOf(respond, { token: () => `t${++count}` });
-  await expect(client.schemaRegistry().listSubjects()).rejects.toThrow("schemaRegistry.auth");
-  expect(await client.schemaRegistry().listSubjects()).toEqual(["Bearer t4"]);
-  expect(await client.schemaRegistry().listSubjects()).toEqual(["Bearer t6"]);
+  await expect(client.schemaRegistry().getMode()).rejects.toThrow("schemaRegistry.auth");
+  expect(await client.schemaRegistry().getMode()).toBe("Bearer t4");
+  expect(await client.schemaRegistry().getMode()).toBe("Bearer t6");
+});
+
+test("a token is sent with the ids that Confluent Cloud needs", async () => {
+  const respond: Respond = ({ headers }) => [
+    200,
+    [headers["target-sr-cluster"], headers["confluent-identity-pool-id"]],
+  ];
+  const auth = { token: "t", logicalCluster: "lsrc-1", identityPoolId: "pool-2" };
+  await using client = await clientOf(respond, auth);
+  expect(await client.schemaRegistry().listSubjects()).toEqual(["lsrc-1", "pool-2"]);
 });
 
 test("the pages of a proxy and a failing token function are an outage", async () => {
@@ -50,11 +63,11 @@ test("the pages of a proxy and a failing token function are an outage", async ()
   const token = async () => (++count % 2 === 0 ? "t" : Promise.reject(new Error("sealed")));
   const respond: Respond = () => {
     const status = pages.shift();
-    return status ? [status, undefined] : [200, ["a"]];
+    return status ? [status, undefined] : [200, { mode: "IMPORT" }];
   };
   await using client = await clientOf(respond, { token });
-  expect(await client.schemaRegistry().listSubjects()).toEqual(["a"]);
-  expect(await client.schemaRegistry().listSubjects()).toEqual(["a"]);
+  expect(await client.schemaRegistry().getMode()).toBe("IMPORT");
+  expect(await client.schemaRegistry().getMode()).toBe("IMPORT");
 });
 
 test("closing the client ends a request that has no response", async () => {
@@ -69,6 +82,7 @@ test.each([
   ["http://registry", "must be an object { url }"],
   [{ url: "registry:8081" }, "starts with http://"],
   [{ url: "http://registry", auth: { username: "a" } }, "password"],
+  [{ url: "http://registry", auth: { token: "t", logicalCluster: "a\n" } }, "an id in ASCII"],
   [{ url: "http://registry", tls: {} }, "needs a URL with https://"],
 ])("the option %j is refused", (given, message) => {
   expect(() => new Client({ bootstrap: "b:1", schemaRegistry: given as never })).toThrow(message);

@@ -9,7 +9,7 @@ import type { Content } from "../../src/api/messages/worker/encode.ts";
 import { rowsOf, type TestRecord } from "./logs.ts";
 
 async function preview(record: TestRecord, decoder: Decoder = "auto", schemas?: SchemaLookups) {
-  const options = { decoders: { key: decoder, value: decoder }, schemas: schemas ?? new Map() };
+  const options = { decoders: { key: decoder, value: decoder }, ...(schemas && { schemas }) };
   return (await rowsOf("preview", [record], options))[0] as Message;
 }
 
@@ -54,7 +54,8 @@ describe("with a schema", async () => {
   const guid = "01234567-89ab-cdef-0123-456789abcdef";
   const schema = '{"type":"record","name":"A","fields":[{"name":"id","type":"long"}]}';
   const resolved: ResolvedSchema = { schemaType: "AVRO", schema, dependencies: [] };
-  const schemas: SchemaLookups = new Map([7, guid].map((key) => [key, { id: 7, resolved }]));
+  const known = new Map([7, guid].map((key) => [key, { id: 7, resolved }]));
+  const schemas: SchemaLookups = { key: known, value: known };
   const json = '{"id":9007199254740993}';
   const payload = (await loadFormat("AVRO")).codec(resolved).fromJson(json);
   const decoded = { format: "avro", text: json, schemaId: 7 };
@@ -72,7 +73,7 @@ describe("with a schema", async () => {
   test("never uses a schema that only an earlier call was given", async () => {
     const framed = { value: writeFrame(7, payload) };
     await preview(framed, "auto", schemas);
-    const denied = new Map([[7, { problem: "denied" }]]);
+    const denied = { key: known, value: new Map([[7, { problem: "denied" }]]) };
     expect((await preview(framed, "auto", denied)).value).toMatchObject({
       format: "hex",
       problem: "denied",

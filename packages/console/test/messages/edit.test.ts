@@ -36,7 +36,7 @@ const schemas = new Map(
     return [index + 1, { id: index + 1, resolved }];
   }),
 );
-const codecs = await Codecs.load(schemas);
+const codecs = await Codecs.load({ key: schemas, value: schemas });
 
 const hex = (digits: string) => new Uint8Array(Buffer.from(digits.replaceAll(" ", ""), "hex"));
 const utf8 = (text: string) => new TextEncoder().encode(text);

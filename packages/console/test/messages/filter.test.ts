@@ -51,7 +51,7 @@ test.each([
 test("S26: a filter runs no code, and is stopped at its time limit", async () => {
   const worker = createMessagesWorker(1_000);
   onTestFinished(() => worker.close());
-  const inspection = new Inspection(worker, { schemaRegistry: () => expect.unreachable() });
+  const inspection = new Inspection(worker, { schemaRegistry: () => expect.unreachable() }, null);
   const value = JSON.stringify({ text: `${"a".repeat(100)}!`, list: Array<number>(1_000).fill(0) });
   const run = (filter: string) =>
     inspection.examine(

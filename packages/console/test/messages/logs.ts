@@ -45,7 +45,7 @@ export async function rowsOf<Form extends Rendering>(
   records: readonly TestRecord[],
   options: Parameters<typeof requestFor>[2] & { readonly schemas?: SchemaLookups } = {},
 ): Promise<Renderings[Form][]> {
-  const codecs = await Codecs.load(options.schemas ?? new Map());
+  const codecs = await Codecs.load(options.schemas ?? { key: new Map(), value: new Map() });
   // One call may stop early on a busy machine, but always examines at least one record.
   return records.flatMap((record, offset) => {
     const request = requestFor(rendering, buildBatch(offset, [record]), options);

@@ -83,7 +83,7 @@ function adminOf(topic: readonly Log[], readSize: number): Pick<Admin, "readBatc
   };
 }
 
-const codecs = await Codecs.load(new Map());
+const codecs = await Codecs.load({ key: new Map(), value: new Map() });
 const inspection = {
   examine: async (request) => examine(request, codecs),
 } as ScanOptions<"preview">["inspection"];

@@ -20,6 +20,7 @@ const protobuf: ResolvedSchema = {
   dependencies: [],
 };
 const schemas = new Map([avro, protobuf].map((resolved, i) => [i + 1, { id: i + 1, resolved }]));
+const lookups = { key: schemas, value: schemas };
 const framed = await Promise.all(
   Array.from(schemas.values(), async ({ id, resolved }) => {
     const codec = (await loadFormat(resolved.schemaType)).codec(resolved);
@@ -61,7 +62,7 @@ test("any part of the text that a record displays finds that record", async () =
     fc.record({ key: decoder, value: decoder }),
     fc.tuple(fc.nat(), fc.nat()),
     async (record, decoders, [start, length]) => {
-      const [message] = await rowsOf("preview", [record], { decoders, schemas });
+      const [message] = await rowsOf("preview", [record], { decoders, schemas: lookups });
       for (const shown of shownTexts(message as Message).filter(Boolean)) {
         const characters = Array.from(shown);
         const rest = characters.slice(start % characters.length);
@@ -70,7 +71,7 @@ test("any part of the text that a record displays finds that record", async () =
         for (const search of [shown, part, part.replaceAll("\n", " "), part.toUpperCase()]) {
           const found = await rowsOf("raw", [record], {
             decoders,
-            schemas,
+            schemas: lookups,
             conditions: { search },
           });
           expect(found, `the search for ${JSON.stringify(search)}`).toHaveLength(1);

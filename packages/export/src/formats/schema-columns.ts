@@ -66,15 +66,15 @@ export class SchemaColumns {
     const { id: given, codec } = frame as Framed & { codec: SchemaCodec };
     const { client, topic, signal } = this.#options;
     const registry = client.schemaRegistry();
-    const id =
-      typeof given === "number"
-        ? given
-        : (await registry.getSchema({ guid: given }, { signal })).id;
-    const uses = await registry.listUses(id, { deleted: true, signal });
+    const usual = `${topic}-${side}`;
+    const key = typeof given === "number" ? given : { guid: given };
+    const { id, context = "" } = await registry.getSchema(key, { subject: usual, signal });
+    const uses = await registry.listUses(id, { deleted: true, context, signal });
     const subjects = uses.map((each) => each.subject).sort();
-    const subject = subjects.find((each) => each === `${topic}-${side}`) ?? subjects[0];
+    const isUsual = subjects.includes(context + usual);
+    const subject = isUsual ? context + usual : subjects[0];
     const history = subject === undefined ? [] : await this.#historyOf(subject, registry);
-    const use = { side, subject: subject ?? `${id}` };
+    const use = { side, subject: isUsual ? usual : (subject ?? `${id}`) };
     const bindings = new Map<TypedMessage, RowBinding>();
     const bindingOf = (message: TypedMessage): RowBinding => {
       const known = bindings.get(message);
@@ -98,7 +98,7 @@ export class SchemaColumns {
       let messages = this.#versions.get(key);
       if (messages === undefined) {
         const { id } = await registry.getVersion(subject, version, options);
-        const codec = await this.#codecs.load(id);
+        const codec = await this.#codecs.load(id, subject);
         messages = typeof codec === "string" ? [] : codec.typed().messages;
         this.#versions.set(key, messages);
       }

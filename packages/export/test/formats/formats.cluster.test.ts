@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { type ClientApi, SordiniError } from "@sordini/client";
+import { Client, type ClientApi, SordiniError } from "@sordini/client";
 import { loadFormat } from "@sordini/schemas/load-format";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { imitateRegistry, twoContexts } from "../../../client/test/serdes/other-registries.ts";
 import { avro, decimal, type Lake, logical, startLake } from "./lake.ts";
 
 let lake: Lake;
@@ -14,6 +15,18 @@ beforeAll(async () => {
 afterAll(() => lake?.stop());
 
 describe("Parquet", () => {
+  test("reads ids and GUIDs in the registry context of the topic", async () => {
+    const { versions, value, guidHeader } = twoContexts;
+    const { url } = await imitateRegistry("confluent", versions);
+    await using client = new Client({ bootstrap: "unused:1", schemaRegistry: { url } });
+    const withGuid = { value: value.subarray(5), headers: { __value_schema_id: guidHeader } };
+    const records = await lake.store([{ value }, withGuid]);
+    for (const record of records) Object.defineProperty(record, "topic", { value: "invoices" });
+    await lake.write("invoices", records, { client });
+    const row = ["7", "50"];
+    expect(await lake.select("invoices", '"sum".tax, "sum".net')).toEqual([row, row]);
+  });
+
   test("keeps keys, headers, times and every kind of value without a schema", async () => {
     const json = '{ "id": 9007199254740993, "fare": 1.10 }';
     const headers = [

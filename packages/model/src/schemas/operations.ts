@@ -48,7 +48,7 @@ export interface RegistryOperations {
    */
   listSchemas: Exchange<ListSchemasRequest, readonly SchemaVersion[]>;
   /** Lists the versions that have the schema with this id. */
-  listSchemaUses: Exchange<{ readonly id: number } & IncludingDeleted, readonly SubjectVersion[]>;
+  listSchemaUses: Exchange<UsesRequest, readonly SubjectVersion[]>;
   /** Lists the versions that reference this one. */
   listSchemaReferrers: Exchange<VersionRequest & IncludingDeleted, readonly Referrer[]>;
 
@@ -156,6 +156,12 @@ export interface ListSchemasRequest extends SubjectFilter {
   readonly offset?: number | undefined;
   /** The maximum number of versions. A response that would be too large is refused. */
   readonly limit?: number | undefined;
+}
+
+export interface UsesRequest extends IncludingDeleted {
+  readonly id: number;
+  /** The context of the id. Only another vendor's registry has contexts. */
+  readonly context?: string | undefined;
 }
 
 export interface Referrer extends SubjectVersion {

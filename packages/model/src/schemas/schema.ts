@@ -52,6 +52,11 @@ export interface RegisteredSchema extends Schema {
   readonly id: number;
   /** A UUID that is derived from the schema's content. It is empty if the registry has none. */
   readonly guid: string;
+  /**
+   * In another vendor's registry, the context that the id and the references belong to, such as
+   * `:.eu:`. It is absent for the default context.
+   */
+  readonly context?: string;
 }
 
 export interface SchemaVersion extends RegisteredSchema, SubjectVersion {

@@ -12,6 +12,8 @@ export interface StoredValue {
   readonly bytes: Uint8Array;
   /** The header with the id of the value's schema, if the bytes do not begin with it. */
   readonly schemaIdHeader: Uint8Array | null;
+  /** The topic from which the bytes were copied, or null if the app has encoded them. */
+  readonly sourceTopic: string | null;
   /** The value's event time in milliseconds since 1970. The state of a processor has none. */
   readonly timeMs: number | null;
   readonly window: WindowBounds | null;
@@ -38,11 +40,17 @@ export function storedValuesIn(
   return typeof value === "string" ? [{ ...bytesOf(value, format), timeMs, window }] : [];
 }
 
-function bytesOf(text: string, format: StoreFormat): Pick<StoredValue, "bytes" | "schemaIdHeader"> {
+function bytesOf(
+  text: string,
+  format: StoreFormat,
+): Pick<StoredValue, "bytes" | "schemaIdHeader" | "sourceTopic"> {
   const original = parseOriginal(text);
-  if (original !== null) return { bytes: original.bytes, schemaIdHeader: original.schemaIdHeader };
+  if (original !== null) {
+    const { bytes, schemaIdHeader, topic } = original;
+    return { bytes, schemaIdHeader, sourceTopic: topic };
+  }
   const bytes = format.hasJsonValues
     ? Buffer.from(withoutPrefix(text))
     : Buffer.from(text, "base64");
-  return { bytes, schemaIdHeader: null };
+  return { bytes, schemaIdHeader: null, sourceTopic: null };
 }

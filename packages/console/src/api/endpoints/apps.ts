@@ -21,13 +21,14 @@ export const appEndpoints = {
   "apps.list": query(v.object({}), (_, { client }) => listApps(client)),
 
   "apps.describe": query(ofApp, ({ app }, call) => {
-    const options = { signal: call.signal, analyze: inspectionOf(call).analyzeApp };
+    const options = { signal: call.signal, analyze: inspectionOf(call, null).analyzeApp };
     return inspectApp(call.client, app, options).catch(explain);
   }),
 
   "apps.lookUp": query(
     v.object({ ...ofApp.entries, store: v.string(), key: content }),
-    (input, call) => lookUpInStore(call, inspectionOf(call), input).catch(explain),
+    (input, call) =>
+      lookUpInStore(call, (topic) => inspectionOf(call, topic), input).catch(explain),
   ),
 
   /** Returns a pair of topic and app for each of `topics` that is an internal topic of an app. */

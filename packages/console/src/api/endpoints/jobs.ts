@@ -25,7 +25,8 @@ const refusals = {
 export const jobEndpoints = {
   "jobs.list": query(page, async ({ queue, ...options }, call) => {
     const { jobs, cursor } = await call.admin.listJobs(queue, { ...options, limit: jobsPerPage });
-    const contents = jobs.length === 0 ? [] : await inspectionOf(call).decode(jobs.map(toRaw));
+    const contents =
+      jobs.length === 0 ? [] : await inspectionOf(call, queue.topic).decode(jobs.map(toRaw));
     const rows = jobs.map((job, index) => ({ ...job, ...(contents[index] as RecordContent) }));
     // Ages are measured by this clock, because the browser's may be wrong.
     return { jobs: rows, cursor, nowMs: Date.now() };

@@ -64,7 +64,8 @@ const start = v.variant("at", [
 const topicId = v.optional(shortText);
 const address = { topic, topicId, partition: wholeNumber, offset: wholeNumber, isolation };
 const editSource = v.object({ ...address, isDeadLetter: v.optional(v.boolean()) });
-const edit = v.object({ draft, source: v.optional(editSource) });
+const schemaUse = { topic: shortText, side: v.picklist(["key", "value"]), schemaId: wholeNumber };
+const edit = v.object({ topic: shortText, draft, source: v.optional(editSource) });
 const destination = { topic, partition: v.optional(wholeNumber) };
 const recipients = { allGroups: v.optional(v.boolean()) };
 const redriveSource = { topic, to: v.optional(topic), ...recipients };
@@ -122,17 +123,17 @@ export const messagesEndpoints = {
     return { versions, isComplete };
   }),
 
-  "messages.messageTypes": query(v.object({ schemaId: wholeNumber }), ({ schemaId }, call) =>
-    inspectionOf(call).messageTypes(schemaId),
+  "messages.messageTypes": query(v.object(schemaUse), (input, call) =>
+    inspectionOf(call, input.topic).messageTypes({ side: input.side, key: input.schemaId }),
   ),
 
   "messages.sample": query(
-    v.object({ schemaId: wholeNumber, messageName: v.optional(shortText) }),
-    (input, call) => inspectionOf(call).sample(input),
+    v.object({ ...schemaUse, messageName: v.optional(shortText) }),
+    (input, call) => inspectionOf(call, input.topic).sample({ ...input, key: input.schemaId }),
   ),
 
   "messages.editable": query(editSource, async (source, call) =>
-    inspectionOf(call).editable(await readOriginal(call, source)),
+    inspectionOf(call, source.topic).editable(await readOriginal(call, source)),
   ),
 
   /** Checks a draft, and returns the input with which `sordini produce` sends the same bytes. */
@@ -141,7 +142,7 @@ export const messagesEndpoints = {
     return { jsonLine, losses };
   }),
 
-  "messages.produce": change(v.object({ ...destination, ...edit.entries }), async (input, call) => {
+  "messages.produce": change(v.object({ ...edit.entries, ...destination }), async (input, call) => {
     const { record } = await encodeEdit(call, input);
     return sendRecord(contextOf(call), input.topic, { ...record, partition: input.partition });
   }),
@@ -155,7 +156,7 @@ export const messagesEndpoints = {
       ...origin,
       ...(await findRecipient(call.admin, parsed)),
       hasKey: original.key !== null,
-      jsonLine: await inspectionOf(call).toJsonLine(original),
+      jsonLine: await inspectionOf(call, null).toJsonLine(original),
     };
     return { job: (await call.admin.isSordini()) ? job : null, copy };
   }),
@@ -206,8 +207,10 @@ async function readOriginal(call: CallContext, source: v.InferOutput<typeof edit
   return source.isDeadLetter ? parseDeadLetter(record, source).original : record;
 }
 
-async function encodeEdit(call: CallContext, { draft, source }: v.InferOutput<typeof edit>) {
-  return inspectionOf(call).encode(draft, source && (await readOriginal(call, source)));
+async function encodeEdit(call: CallContext, input: v.InferOutput<typeof edit>) {
+  const { source } = input;
+  const inspection = inspectionOf(call, source?.topic ?? input.topic);
+  return inspection.encode(input.draft, source && (await readOriginal(call, source)));
 }
 
 const sharedWorker: SharedResource<ReturnType<typeof createMessagesWorker>> = {
@@ -228,7 +231,7 @@ function contextOf(call: CallContext): MessagesContext {
   return { client: call.client, signal: call.signal, worker: workerOf(call) };
 }
 
-/** Returns one call's access to the worker that decodes records. */
-export function inspectionOf(call: CallContext): Inspection {
-  return new Inspection(workerOf(call), call.client);
+/** Returns one call's access to the worker that decodes a topic's records. */
+export function inspectionOf(call: CallContext, recordsTopic: string | null): Inspection {
+  return new Inspection(workerOf(call), call.client, recordsTopic);
 }

@@ -69,7 +69,7 @@ export async function* readPage<Form extends Rendering>(
 ): AsyncGenerator<PageUpdate<Renderings[Form]>> {
   const endsAtMs = performance.now() + timeLimitMs;
   const admin = client.admin();
-  const inspection = new Inspection(worker, client);
+  const inspection = new Inspection(worker, client, view.topic);
   const { selection, conditions } = await resolveView(inspection, view);
   const snapshot = await takeSnapshot(admin, selection);
   const direction = start.at === "newest" || start.at === "before" ? "backward" : "forward";
@@ -149,7 +149,7 @@ export async function readRecord<Form extends Rendering>(
   const scan = new Scan({
     ...request,
     admin,
-    inspection: new Inspection(context.worker, context.client),
+    inspection: new Inspection(context.worker, context.client, topic),
     direction: "forward",
     ranges: [{ partition, from: offset, to: offset + 1 }],
     conditions: {},

@@ -5,7 +5,7 @@ import type { AppReport, PublishedApp } from "@sordini/streams/tools";
 import { EndpointError } from "../failures.ts";
 import { schemaLookupMs, schemaLookupsMax, schemasLengthMax, workerDeadlineMs } from "./limits.ts";
 import type { RawRecord, RecordContent, Rendering } from "./model.ts";
-import type { KnownSchema, SchemaKey } from "./worker/codecs.ts";
+import type { SchemaKey, SchemaLookup, SchemaUse } from "./worker/codecs.ts";
 import type { Edit, Editable, Edited } from "./worker/edit.ts";
 import type { Examined, ExamineRequest } from "./worker/examine.ts";
 import type { MessagesFunctions } from "./worker/messages-worker.ts";
@@ -22,23 +22,39 @@ export function createMessagesWorker(
   return new BoundedWorker(module, { deadlineMs, heapMiB: 512 });
 }
 
-/** One request's use of the worker. It looks up schemas in the registry as the requesting user. */
+/**
+ * One request's use of the worker. It looks up schemas in the registry as the requesting user. In a
+ * registry with contexts, the subjects of `topic` select the context, and null selects the default.
+ */
 export class Inspection {
   readonly #worker: MessagesWorker;
   readonly #client: Pick<ClientApi, "schemaRegistry">;
-  readonly #schemas = new Map<SchemaKey, KnownSchema | { readonly problem: string }>();
+  readonly #topic: string | null;
+  readonly #schemas = {
+    key: new Map<SchemaKey, SchemaLookup>(),
+    value: new Map<SchemaKey, SchemaLookup>(),
+  };
   #schemasLength = 0;
   #hasSkippedSchemas = false;
 
-  constructor(worker: MessagesWorker, client: Pick<ClientApi, "schemaRegistry">) {
+  constructor(
+    worker: MessagesWorker,
+    client: Pick<ClientApi, "schemaRegistry">,
+    topic: string | null,
+  ) {
     this.#worker = worker;
     this.#client = client;
+    this.#topic = topic;
   }
 
   /** Why some of the records so far could not be decoded, or null if every schema was found. */
   get schemaProblem(): string | null {
-    for (const lookup of this.#schemas.values()) if ("problem" in lookup) return lookup.problem;
+    for (const lookup of this.#lookups) if ("problem" in lookup) return lookup.problem;
     return this.#hasSkippedSchemas ? `They name more than ${schemaLookupsMax} schemas.` : null;
+  }
+
+  get #lookups(): SchemaLookup[] {
+    return [...this.#schemas.key.values(), ...this.#schemas.value.values()];
   }
 
   async examine<Form extends Rendering>(request: ExamineRequest<Form>): Promise<Examined<Form>> {
@@ -74,8 +90,10 @@ export class Inspection {
 
   /** Returns an edited record, and the line that makes `sordini produce` send the same bytes. */
   async encode(edit: Edit, original = emptyRecord): Promise<Edited & { jsonLine: string }> {
-    const bySchema = [edit.key, edit.value].filter((content) => content?.encoding === "schema");
-    await this.#lookUpAll(bySchema.flatMap((content) => content?.schemaId ?? []));
+    for (const side of ["key", "value"] as const) {
+      const { encoding, schemaId: key } = edit[side] ?? {};
+      if (encoding === "schema" && key !== undefined) await this.#lookUpAll([{ side, key }]);
+    }
     const request = { original, edit };
     for (;;) {
       const result = await this.#worker.call("encode", { request, schemas: this.#schemas });
@@ -85,19 +103,21 @@ export class Inspection {
   }
 
   /** Returns the names of a Protobuf schema's messages, or null for another format. */
-  async messageTypes(request: number): Promise<string[] | null> {
+  async messageTypes(request: SchemaUse): Promise<string[] | null> {
     await this.#lookUpAll([request]);
     return valueOf(await this.#worker.call("messageTypes", { request, schemas: this.#schemas }));
   }
 
   /**
-   * Returns the ids and GUIDs of all versions of a schema. Many subjects can share a simple schema,
-   * so those that are named after the topic are preferred.
+   * Returns the ids and GUIDs of all versions of a key's schema. Many subjects can share a simple
+   * schema, so those that are named after the topic are preferred.
    */
   async versionsOf(schemaId: number, topic: string): Promise<Set<SchemaKey>> {
     const registry = this.#client.schemaRegistry();
-    const all = (await registry.listUses(schemaId, { deleted: true })).map((use) => use.subject);
-    const own = all.filter((subject) => subject.startsWith(`${topic}-`));
+    const { context = "" } = await registry.getSchema(schemaId, { subject: `${topic}-key` });
+    const uses = await registry.listUses(schemaId, { deleted: true, context });
+    const all = uses.map((use) => use.subject);
+    const own = all.filter((subject) => subject.startsWith(`${context}${topic}-`));
     const keys = new Set<SchemaKey>([schemaId]);
     for (const prefix of new Set((own.length > 0 ? own : all).slice(0, schemaLookupsMax))) {
       for (const { subject, id, guid } of await registry.listSchemas({ prefix, deleted: true })) {
@@ -108,8 +128,8 @@ export class Inspection {
   }
 
   /** Returns a value of a schema as JSON text. */
-  async sample(request: { schemaId: number; messageName?: string | undefined }): Promise<string> {
-    await this.#lookUpAll([request.schemaId]);
+  async sample(request: SchemaUse & { messageName?: string | undefined }): Promise<string> {
+    await this.#lookUpAll([request]);
     return valueOf(await this.#worker.call("sample", { request, schemas: this.#schemas }));
   }
 
@@ -118,23 +138,24 @@ export class Inspection {
     valueOf(await this.#worker.call("analyzeApp", published), "Use `sordini streams describe`.");
 
   /** Returns false if no schema is missing, or if the request may look up no more. */
-  async #lookUpMissing(missing: readonly SchemaKey[]): Promise<boolean> {
-    const wanted = missing.slice(0, schemaLookupsMax - this.#schemas.size);
+  async #lookUpMissing(missing: readonly SchemaUse[]): Promise<boolean> {
+    const wanted = missing.slice(0, schemaLookupsMax - this.#lookups.length);
     this.#hasSkippedSchemas ||= wanted.length < missing.length;
     if (wanted.length > 0) await this.#lookUpAll(wanted);
     return wanted.length > 0;
   }
 
   /** The lookups share one deadline, so that an unavailable registry delays the page only once. */
-  async #lookUpAll(keys: readonly SchemaKey[]): Promise<void> {
+  async #lookUpAll(uses: readonly SchemaUse[]): Promise<void> {
     const signal = AbortSignal.timeout(schemaLookupMs);
-    for (const key of keys) this.#schemas.set(key, await this.#lookUp(key, signal));
+    for (const use of uses) this.#schemas[use.side].set(use.key, await this.#lookUp(use, signal));
   }
 
-  async #lookUp(key: SchemaKey, signal: AbortSignal): Promise<KnownSchema | { problem: string }> {
+  async #lookUp({ key, side }: SchemaUse, signal: AbortSignal): Promise<SchemaLookup> {
     const registry = this.#client.schemaRegistry();
     try {
       const found = await registry.getSchema(typeof key === "number" ? key : { guid: key }, {
+        subject: this.#topic === null ? undefined : `${this.#topic}-${side}`,
         signal,
       });
       this.#charge(found.schema);

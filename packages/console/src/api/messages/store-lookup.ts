@@ -4,6 +4,7 @@ import type { CallContext } from "../endpoint.ts";
 import { EndpointError } from "../failures.ts";
 import type { Inspection } from "./inspection.ts";
 import { scanMsMax } from "./limits.ts";
+import type { Field } from "./model.ts";
 import { Scan } from "./scan.ts";
 import { takeSnapshot } from "./snapshot.ts";
 import type { Content } from "./worker/encode.ts";
@@ -14,9 +15,10 @@ const windowsMax = 100;
 /** Looks up a key in a store of a Streams app. The worker thread searches the changelog. */
 export async function lookUpInStore(
   { client, admin, signal }: CallContext,
-  inspection: Inspection,
+  inspectionOf: (topic: string | null) => Inspection,
   request: { readonly app: string; readonly store: string; readonly key: Content },
 ) {
+  const inspection = inspectionOf(null);
   const key = await encodeKey(inspection, request.key);
   const timeLimit = AbortSignal.timeout(scanMsMax);
   async function* search({ topic, partition, ...conditions }: ChangelogSearch) {
@@ -45,16 +47,20 @@ export async function lookUpInStore(
   const analyze = inspection.analyzeApp;
   const found = await lookUpKey(client, { ...request, key, search, timeLimit, analyze });
   const shown = found.values.slice(-windowsMax);
-  const decoded = await inspection.decode(
-    shown.map(({ bytes, schemaIdHeader }) => {
-      return { key: null, value: bytes, headers: [[schemaIdHeaders.value, schemaIdHeader]] };
-    }),
-  );
+  const decoded = new Map<(typeof shown)[number], Field | null>();
+  for (const [topic, values] of Map.groupBy(shown, (each) => each.sourceTopic ?? found.topic)) {
+    const contents = await inspectionOf(topic).decode(
+      values.map(({ bytes, schemaIdHeader }) => {
+        return { key: null, value: bytes, headers: [[schemaIdHeaders.value, schemaIdHeader]] };
+      }),
+    );
+    values.forEach((each, index) => decoded.set(each, contents[index]?.value ?? null));
+  }
   return {
     ...found,
     stoppedBy: found.stoppedBy ?? (shown.length < found.values.length ? ("size" as const) : null),
-    values: shown.map(({ window, timeMs }, index) => {
-      return { window, timeMs, value: decoded[index]?.value ?? null };
+    values: shown.map((each) => {
+      return { window: each.window, timeMs: each.timeMs, value: decoded.get(each) ?? null };
     }),
   };
 }

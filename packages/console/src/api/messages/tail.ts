@@ -35,7 +35,7 @@ export async function* tail(
   { view, cursor }: { readonly view: View; readonly cursor?: string | undefined },
 ): AsyncGenerator<TailUpdate> {
   const admin = client.admin();
-  let inspection = new Inspection(worker, client);
+  let inspection = new Inspection(worker, client, view.topic);
   let inspectionAtMs = performance.now();
   const { selection, conditions } = await resolveView(inspection, view);
   const hasConditions = Object.values(conditions).some(Boolean);
@@ -44,7 +44,7 @@ export async function* tail(
   for (let round = 0, previous = cursor; ; round++) {
     const startedAtMs = performance.now();
     if (startedAtMs - inspectionAtMs > tailSchemasMs) {
-      inspection = new Inspection(worker, client);
+      inspection = new Inspection(worker, client, view.topic);
       inspectionAtMs = startedAtMs;
     }
     const snapshot = await takeSnapshot(admin, selection, nextWait());

@@ -1,19 +1,28 @@
 import type { ResolvedSchema, SchemaType } from "@sordini/model/schemas";
 import { loadFormat, type SchemaCodec, type SchemaFormat, withoutDeadline } from "@sordini/schemas";
+import type { Side } from "../model.ts";
 
 /** A schema's id, or its guid. */
 export type SchemaKey = number | string;
+
+/** In a registry with contexts, one id can mean different schemas in a topic's keys and values. */
+export interface SchemaUse {
+  readonly side: Side;
+  readonly key: SchemaKey;
+}
 
 export interface KnownSchema {
   readonly id: number;
   readonly resolved: ResolvedSchema;
 }
 
+export type SchemaLookup = KnownSchema | { readonly problem: string };
+
 /**
  * What the registry has told the requesting user. Every call carries these, so that the worker
  * never decodes with a schema that only another user may read.
  */
-export type SchemaLookups = ReadonlyMap<SchemaKey, KnownSchema | { readonly problem: string }>;
+export type SchemaLookups = Readonly<Record<Side, ReadonlyMap<SchemaKey, SchemaLookup>>>;
 
 export interface FoundCodec {
   readonly id: number;
@@ -28,14 +37,17 @@ const compiledMax = 32;
 /** The codecs of one call. */
 export class Codecs {
   /** The schemas that records have named, but that the caller has not looked up. */
-  readonly missing = new Set<SchemaKey>();
+  readonly missing: SchemaUse[] = [];
   readonly #lookups: SchemaLookups;
   readonly #formats: ReadonlyMap<SchemaType, SchemaFormat>;
-  readonly #found = new Map<SchemaKey, FoundCodec | Error>();
+  readonly #found = {
+    key: new Map<SchemaKey, FoundCodec | Error>(),
+    value: new Map<SchemaKey, FoundCodec | Error>(),
+  };
 
   static async load(lookups: SchemaLookups): Promise<Codecs> {
     const formats = new Map<SchemaType, SchemaFormat>();
-    for (const lookup of lookups.values()) {
+    for (const lookup of [...lookups.key.values(), ...lookups.value.values()]) {
       if ("problem" in lookup || formats.has(lookup.resolved.schemaType)) continue;
       const { schemaType } = lookup.resolved;
       formats.set(schemaType, await withoutDeadline(() => loadFormat(schemaType)));
@@ -49,16 +61,14 @@ export class Codecs {
   }
 
   /** Returns the codec, or an error that says why there is none. */
-  find(key: SchemaKey): FoundCodec | Error {
-    const known = this.#found.get(key);
+  find(key: SchemaKey, side: Side): FoundCodec | Error {
+    const known = this.#found[side].get(key);
     if (known !== undefined) return known;
-    const lookup = this.#lookups.get(key);
-    if (lookup === undefined) {
-      this.missing.add(key);
-      return notLookedUp;
-    }
-    const found = "problem" in lookup ? new Error(lookup.problem) : this.#compile(lookup);
-    this.#found.set(key, found);
+    const lookup = this.#lookups[side].get(key);
+    let found: FoundCodec | Error = notLookedUp;
+    if (lookup === undefined) this.missing.push({ side, key });
+    else found = "problem" in lookup ? new Error(lookup.problem) : this.#compile(lookup);
+    this.#found[side].set(key, found);
     return found;
   }
 

@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { describeTooLarge, isTooLargeToParse } from "@sordini/base";
 import { isJson } from "@sordini/schemas/exact-json";
-import { readRecordFrame } from "@sordini/schemas/wire";
+import { guessRecordFrame } from "@sordini/schemas/wire";
 import { guessFormat } from "@sordini/search";
 import type { Decoder, Field, Side } from "../model.ts";
 import type { Codecs } from "./codecs.ts";
@@ -86,11 +86,13 @@ function asTooLarge(bytes: Buffer, options: GuessOptions): Decoded {
   return { ...shown, problem: describeTooLarge("It") };
 }
 
-function bySchema(bytes: Buffer, { codecs, schemaHeader }: DecodeOptions): Decoded | Error | null {
-  const frame = readRecordFrame(bytes, schemaHeader);
-  // A small 64-bit integer looks like a frame with the id 0, which the registry never assigns.
-  if (frame === null || frame.id === 0) return null;
-  const found = codecs.find(typeof frame.id === "number" ? frame.id : frame.id.guid);
+function bySchema(
+  bytes: Buffer,
+  { side, codecs, schemaHeader }: DecodeOptions,
+): Decoded | Error | null {
+  const frame = guessRecordFrame(bytes, schemaHeader);
+  if (frame === null) return null;
+  const found = codecs.find(frame.id, side);
   if (found instanceof Error) return found;
   try {
     const text = found.codec.toJson(frame.payload);

@@ -1,6 +1,6 @@
 // An edit names only the parts that the user has changed. All others are copied from the original's
 // bytes, and never pass through text.
-import { readRecordFrame, schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
+import { guessRecordFrame, schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
 import { draftHeadersMax, editableHeaderLengthMax, editableLengthMax } from "../limits.ts";
 import type { Field, RawRecord, Side } from "../model.ts";
 import type { Codecs } from "./codecs.ts";
@@ -67,7 +67,7 @@ export function applyEdit(original: RawRecord, edit: Edit, codecs: Codecs): Edit
       losses.push(`If the header name "${name}" had invalid UTF-8, U+FFFD replaces those bytes.`);
     }
     if (typeof value !== "number") {
-      return [name, encodePart(`header "${name}"`, () => encodeContent(value, codecs))];
+      return [name, encodePart(`header "${name}"`, () => encodeContent(value, "value", codecs))];
     }
     const kept = original.headers[value];
     if (kept === undefined) throw new Error(`The original record has no header ${value + 1}.`);
@@ -77,7 +77,7 @@ export function applyEdit(original: RawRecord, edit: Edit, codecs: Codecs): Edit
     const content = edit[side];
     if (content === undefined) return original[side];
     return encodePart(side, () => {
-      if (content.encoding !== "schema") return encodeContent(content, codecs);
+      if (content.encoding !== "schema") return encodeContent(content, side, codecs);
       const edited = editBySchema(original, { side, content, headers }, codecs);
       ({ headers } = edited);
       losses.push(...edited.losses);
@@ -120,7 +120,7 @@ function editBySchema(original: RawRecord, { side, content, headers }: SideEdit,
   const losses: string[] = [];
   const old = editableSide(original, side, codecs);
   const frame = frameOf(original, side);
-  const found = old?.schemaId === undefined ? null : codecs.find(old.schemaId);
+  const found = old?.schemaId === undefined ? null : codecs.find(old.schemaId, side);
   if (found instanceof Error) throw found;
   const header = idHeaderOf({ headers }, side);
   const isSameType = old?.schemaId === content.schemaId && old?.messageName === content.messageName;
@@ -141,7 +141,7 @@ function editBySchema(original: RawRecord, { side, content, headers }: SideEdit,
     }
     bytes = writeFrame(found.id, payload);
   } else {
-    bytes = encodeContent(content, codecs);
+    bytes = encodeContent(content, side, codecs);
     if (found !== null) {
       losses.push(
         `The ${side} gets another schema or message type, so only what its JSON shows is kept.`,
@@ -156,9 +156,7 @@ function editBySchema(original: RawRecord, { side, content, headers }: SideEdit,
 
 function frameOf(record: RawRecord, side: Side) {
   const bytes = record[side];
-  const frame = bytes && readRecordFrame(bytes, idHeaderOf(record, side));
-  // A small 64-bit integer looks like a frame with the id 0.
-  return frame?.id ? frame : null;
+  return bytes && guessRecordFrame(bytes, idHeaderOf(record, side));
 }
 
 function idHeaderOf({ headers }: Pick<RawRecord, "headers">, side: Side) {

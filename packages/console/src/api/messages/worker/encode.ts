@@ -1,5 +1,5 @@
 import { writeFrame } from "@sordini/schemas/wire";
-import type { Encoding } from "../model.ts";
+import type { Encoding, Side } from "../model.ts";
 import type { Codecs } from "./codecs.ts";
 
 /** A key, value or header value as the user has written it. */
@@ -23,7 +23,7 @@ export function encodePart(part: string, encode: () => Uint8Array | null): Uint8
   }
 }
 
-export function encodeContent(content: Content, codecs: Codecs): Uint8Array | null {
+export function encodeContent(content: Content, side: Side, codecs: Codecs): Uint8Array | null {
   const { text } = content;
   switch (content.encoding) {
     case "none":
@@ -41,7 +41,7 @@ export function encodeContent(content: Content, codecs: Codecs): Uint8Array | nu
     case "int64":
       return encodeInteger(text, 64);
     case "schema":
-      return encodeBySchema(content, codecs);
+      return encodeBySchema(content, side, codecs);
   }
 }
 
@@ -62,9 +62,13 @@ function encodeInteger(text: string, bits: 32 | 64): Uint8Array {
   return bytes.subarray(8 - bits / 8);
 }
 
-function encodeBySchema({ text, schemaId, messageName }: Content, codecs: Codecs): Uint8Array {
+function encodeBySchema(
+  { text, schemaId, messageName }: Content,
+  side: Side,
+  codecs: Codecs,
+): Uint8Array {
   if (schemaId === undefined) throw new Error("choose a schema for it.");
-  const found = codecs.find(schemaId);
+  const found = codecs.find(schemaId, side);
   if (found instanceof Error) throw found;
   return writeFrame(found.id, found.codec.fromJson(text, { messageName }));
 }

@@ -1,9 +1,9 @@
 import { isTooLargeToParse } from "@sordini/base";
 import type { HeaderView, RecordView } from "@sordini/records";
-import { readRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
+import { type Frame, guessRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
 import type { Part, SearchedRecord } from "@sordini/search";
 import type { Decoders, Field, Side } from "../model.ts";
-import type { Codecs } from "./codecs.ts";
+import type { Codecs, SchemaKey } from "./codecs.ts";
 import { decode } from "./decode.ts";
 
 interface RecordSource {
@@ -54,8 +54,7 @@ export class InspectedRecord implements SearchedRecord {
     const { decoders, codecs } = this.#source;
     const schemaHeader = this.#schemaHeader(side);
     const field = decode(bytes, { side, decoder: decoders[side], codecs, schemaHeader, lengthMax });
-    // A small 64-bit integer looks like a frame with the id 0.
-    return readRecordFrame(bytes, schemaHeader)?.id ? { ...field, hasSchemaId: true } : field;
+    return guessRecordFrame(bytes, schemaHeader) ? { ...field, hasSchemaId: true } : field;
   }
 
   decoded(side: Side): Part | null {
@@ -64,7 +63,7 @@ export class InspectedRecord implements SearchedRecord {
     const { decoders, codecs } = this.#source;
     const decoder = side === "key" ? decoders.key : decoders.value;
     if (decoder === "auto" && !isTooLargeToParse(bytes.length)) {
-      return partBySchema(readRecordFrame(bytes, this.#schemaHeader(side)), codecs);
+      return partBySchema(guessRecordFrame(bytes, this.#schemaHeader(side)), side, codecs);
     }
     const { format, text, messageName } = this.field(side) as Field;
     if (format === "hex") return { format: "binary", text };
@@ -82,9 +81,9 @@ export class InspectedRecord implements SearchedRecord {
 }
 
 /** Returns null if no schema decodes the bytes, which `decode` then shows in a guessed format. */
-function partBySchema(frame: ReturnType<typeof readRecordFrame>, codecs: Codecs): Part | null {
-  if (frame === null || frame.id === 0) return null;
-  const found = codecs.find(typeof frame.id === "number" ? frame.id : frame.id.guid);
+function partBySchema(frame: Frame<SchemaKey> | null, side: Side, codecs: Codecs): Part | null {
+  if (frame === null) return null;
+  const found = codecs.find(frame.id, side);
   if (found instanceof Error) return null;
   try {
     const text = found.codec.toJson(frame.payload);

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Encoding } from "../../../api/messages/model.ts";
+import type { Encoding, Side } from "../../../api/messages/model.ts";
 import type { Content } from "../../../api/messages/worker/encode.ts";
 import { useQuery } from "../../client/hooks.ts";
 import { Button, FieldRow, SelectField, TextAreaField, TextField } from "../../components/index.ts";
@@ -60,8 +60,10 @@ export function TooLong({ label, onReplace }: { label: string; onReplace: () => 
 }
 
 /** Names the message type if the schema is a Protobuf schema. */
-function TypeChoice({ label, content: { schemaId, messageName }, onChange }: ContentFieldProps) {
-  const input = schemaId === undefined ? null : { schemaId };
+function TypeChoice({ label, topic, content, onChange }: ContentFieldProps) {
+  const { schemaId, messageName } = content;
+  const side: Side = label === "Key" ? "key" : "value";
+  const input = schemaId === undefined ? null : { topic, side, schemaId };
   const { data: names, error } = useQuery("messages.messageTypes", input, { refreshMs: null });
   const value = messageName ?? names?.[0];
   if (names === null || value === undefined) return null;

@@ -45,7 +45,7 @@ export function EditDialog({ source, ...props }: DialogHandlers & Home & { sourc
 export function ProduceDialog(props: ProduceDialogProps) {
   const { original } = props;
   const { form, parts, setHeaders, draft, destination, fields, confirmation } = useForm(props);
-  const request = { draft, source: original?.source };
+  const request = { topic: destination.topic, draft, source: original?.source };
   const current = JSON.stringify(parts.key.isLoading || parts.value.isLoading ? null : request);
   const settled = useDebounced(current);
   const checked = JSON.parse(settled) as typeof request | null;
@@ -123,8 +123,8 @@ function useForm({ original, ...home }: ProduceDialogProps) {
   const target = useDestination(home);
   const { topic } = target;
   const schemas = useTopicSchemas(topic);
-  const key = useContent(schemas.key, original?.key);
-  const value = useContent(schemas.value, original?.value);
+  const key = useContent(schemas.key, { topic, side: "key" }, original?.key);
+  const value = useContent(schemas.value, { topic, side: "value" }, original?.value);
   const [headers, setHeaders] = useState(original ? formOf(original).headers : []);
   // An empty text field means no key, unless the original record's key was empty.
   const isEmpty = (content?: Content | null) => content?.encoding === "text" && content.text === "";

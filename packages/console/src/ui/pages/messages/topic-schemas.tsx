@@ -45,12 +45,18 @@ export function useTopicSchemas(topic: string): TopicSchemas {
  * Keeps a key or value. Whatever the user has not changed follows the topic's schema.
  * An `initial` of null is an original that is too long to edit, and is kept until it is replaced.
  */
-export function useContent({ id }: TopicSchema, initial: Content | null | undefined) {
+export function useContent(
+  { id }: TopicSchema,
+  use: { topic: string; side: Side },
+  initial: Content | null | undefined,
+) {
   const [edits, setEdits] = useState<Partial<Content>>(initial ?? {});
   const { encoding = id === undefined ? "text" : "schema", schemaId = id, messageName } = edits;
   const isKept = initial === null && edits.text === undefined;
   const input =
-    isKept || schemaId === undefined || edits.text !== undefined ? null : { schemaId, messageName };
+    isKept || schemaId === undefined || edits.text !== undefined
+      ? null
+      : { ...use, schemaId, messageName };
   const sample = useQuery("messages.sample", input, { refreshMs: null });
   const content: Content = {
     encoding,

@@ -1,0 +1,124 @@
+import { describe, expect, test } from "vitest";
+import { RecordCodecs } from "@sordini/schemas/record-codecs";
+import { Client } from "../../src/index.ts";
+import { avro } from "../../src/serdes/avro.ts";
+import {
+  type ImitatedVersion,
+  imitateRegistry,
+  twoContexts,
+  type Vendor,
+} from "./other-registries.ts";
+
+async function clientOf(vendor: Vendor, versions: readonly ImitatedVersion[]): Promise<Client> {
+  const { url } = await imitateRegistry(vendor, versions);
+  return new Client({ bootstrap: "unused:1", schemaRegistry: { url } });
+}
+
+const subjects = (count: number): ImitatedVersion[] =>
+  Array.from({ length: count }, (_, index) => {
+    return { subject: `s${10_000 + index}`, version: 1, id: index + 1, schema: '"int"' };
+  });
+
+describe("contexts", () => {
+  const { versions, value, guidHeader, decoded } = twoContexts;
+  const [sum, invoice] = versions.map(({ schema }) => schema) as [string, string];
+  const references = [{ name: "Sum", subject: "sum", schema: sum }];
+
+  test("a serde reads an id and its references in the context of its subject", async () => {
+    await using client = await clientOf("confluent", versions);
+    const read = async (name: string, subject?: string) => {
+      const topic = { name, value: avro(invoice, { references, subject }) };
+      return (await client.decode(topic, { value })).value;
+    };
+    expect(await read("bills")).toEqual(decoded.bills);
+    expect(await read("invoices")).toEqual(decoded.invoices);
+    expect(await read("copies")).toEqual(decoded.bills);
+    expect(await read("copies", ":.eu:invoices-value")).toEqual(decoded.invoices);
+    expect(await read("copies", ":.eu:copies-value")).toEqual(decoded.invoices);
+  });
+
+  test("a serde looks up its references in the context of its subject", async () => {
+    const { url, requests } = await imitateRegistry("confluent", versions);
+    await using client = new Client({ bootstrap: "unused:1", schemaRegistry: { url } });
+    const serde = avro(invoice, { references, subject: ":.eu:invoices-value" });
+    await client.encode({ name: "invoices", value: serde }, { value: decoded.invoices });
+    expect(requests.map(decodeURIComponent)).toEqual([
+      "/subjects/:.eu:sum",
+      "/subjects/:.eu:invoices-value",
+    ]);
+  });
+
+  test("the tools' cache keeps the ids of topics apart, and finds a GUID anywhere", async () => {
+    await using client = await clientOf("confluent", versions);
+    const registry = () => client.schemaRegistry();
+    const { signal } = new AbortController();
+    const codecs = new RecordCodecs({ registry, signal, explain: String });
+    const read = async (topic: string, bytes: Uint8Array, header: Uint8Array[] = []) => {
+      const headers = { size: header.length, getAll: () => header };
+      const record = { topic, key: null, value: bytes, headers };
+      const frame = (codecs.cachedFrames(record) ?? (await codecs.loadFrames(record))).value;
+      if (typeof frame?.codec !== "object") throw new Error(frame?.codec);
+      return JSON.parse(frame.codec.toJson(frame.payload)) as unknown;
+    };
+    expect(await read("bills", value)).toEqual(decoded.bills);
+    expect(await read("invoices", value)).toEqual(decoded.invoices);
+    expect(await read("bills", value.subarray(5), [guidHeader])).toEqual(decoded.invoices);
+  });
+
+  test("referrers are listed in the context of the referenced subject", async () => {
+    await using client = await clientOf("confluent", versions);
+    expect(await client.schemaRegistry().listReferrers(":.eu:sum", 1)).toEqual([
+      { subject: ":.eu:invoices-value", version: 1, id: 2 },
+    ]);
+  });
+});
+
+describe("lists", () => {
+  test.each(["confluent", "apicurio", "redpanda"] as const)("of %s are whole", async (vendor) => {
+    const history = subjects(1_100).map((each) => ({ ...each, subject: "z", version: each.id }));
+    const uses = subjects(1_100).map((each) => ({ ...each, id: 5_000 }));
+    await using client = await clientOf(vendor, [...uses, ...history]);
+    const registry = client.schemaRegistry();
+    expect(await registry.listSubjects()).toHaveLength(1_101);
+    expect(await registry.listVersions("z")).toHaveLength(1_100);
+    expect(await registry.listUses(5_000)).toHaveLength(1_100);
+    expect(await registry.listSchemas({ prefix: "s1109" })).toHaveLength(10);
+    expect(await registry.listSchemas({ prefix: "s1109", limit: 3 })).toHaveLength(3);
+    if (vendor === "redpanda") return;
+    expect(await registry.listSchemas()).toHaveLength(2_200);
+    expect(await registry.listSchemas({ offset: 100, limit: 1_500 })).toHaveLength(1_500);
+  });
+
+  test("fail if a registry ends them at 1,000 entries and has no paging", async () => {
+    await using client = await clientOf("apicurio 2", subjects(1_001));
+    await expect(client.schemaRegistry().listSubjects()).rejects.toThrow("may be incomplete");
+  });
+});
+
+describe("Redpanda", () => {
+  const versions = [1, 2, 3].flatMap((version) =>
+    ["b", "a"].map((subject) => {
+      return { subject, version, id: version, schema: '"int"', deleted: version === 3 };
+    }),
+  );
+
+  test("lists schemas without GET /schemas", async () => {
+    await using client = await clientOf("redpanda", versions);
+    const list = async (options: object) =>
+      (await client.schemaRegistry().listSchemas(options))
+        .map(({ subject, version, deleted }) => `${subject}${version}${deleted ? "-" : ""}`)
+        .join(" ");
+    expect(await list({})).toBe("a1 a2 b1 b2");
+    expect(await list({ latestOnly: true })).toBe("a2 b2");
+    expect(await list({ prefix: "b", deleted: true })).toBe("b1 b2 b3-");
+    expect(await list({ offset: 1, limit: 2 })).toBe("a2 b1");
+  });
+
+  test("checks compatibility without a version", async () => {
+    await using client = await clientOf("redpanda", versions);
+    const check = (subject: string) =>
+      client.schemaRegistry().checkCompatibility(subject, { schema: '"string"' });
+    expect(await check("a")).toEqual({ isCompatible: false, messages: ["Compared with latest"] });
+    expect(await check("new")).toEqual({ isCompatible: true, messages: [] });
+  });
+});
