@@ -46,11 +46,29 @@ test("a huge pattern is refused before it is compiled", () => {
   expect(() => parse({ pattern: "[\\p{L}\\p{N}]".repeat(70_000) })).toThrow("longer than 5000");
 });
 
+test.each([
+  { $schema: draft2019, items: [string, number], additionalItems: false },
+  { $schema: draft4, readOnly: "yes", $id: 1 },
+  { $schema: draft6, writeOnly: "yes" },
+])("%j is valid in its draft", (schema) => {
+  for (const strictness of ["default", "strict"] as const) {
+    expect(() => jsonFormat.parse(resolved("JSON", schema), { strictness })).not.toThrow();
+  }
+});
+
+test.each([
+  [{ $schema: draft2020, items: [string] }, 'use "prefixItems"'],
+  [{ $schema: draft2019, items: [string], additionalItems: 1 }, "must be a schema"],
+])("%j is invalid in its draft", (schema, message) => {
+  expect(() => jsonFormat.parse(resolved("JSON", schema), {})).toThrow(message);
+});
+
 describe("the codec", () => {
   test.each([
     [{ $schema: draft4, minimum: 1, exclusiveMinimum: true }, "2", "1"],
     [{ $schema: draft6, const: 1, if: true, else: false }, "1", "2"],
     [{ items: [string], additionalItems: false }, '["a"]', '["a",1]'],
+    [{ $schema: draft2019, items: [string], unevaluatedItems: false }, '["a"]', '["a",1]'],
     [{ dependencies: { a: ["b"], c: false } }, '{"a":1,"b":1}', '{"a":1}'],
     [{ $schema: draft2019, type: "array", items: { $recursiveRef: "#" } }, "[[]]", "[[1]]"],
     [{ $schema: draft2020, $ref: "#a", $defs: { x: { $anchor: "a", ...string } } }, '"a"', "1"],

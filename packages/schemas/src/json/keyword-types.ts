@@ -66,14 +66,28 @@ const draft7 = new Map([
   ...expect(["$id", "$schema"], isString, "a string"),
 ]);
 
-const draft4 = new Map([...draft7, ...expect(exclusiveBounds, isBoolean, "true or false")]);
+const without = (expectations: ReadonlyMap<string, Expectation>, keys: readonly string[]) =>
+  [...expectations].filter(([key]) => !keys.includes(key));
+
+const draft6 = new Map(without(draft7, ["readOnly", "writeOnly"]));
+
+const draft4 = new Map([
+  ...without(draft6, ["$id"]),
+  ...expect(exclusiveBounds, isBoolean, "true or false"),
+]);
 
 const draft2019 = new Map([
-  ...[...usable].filter(([key]) => key !== "additionalItems" && key !== "dependencies"),
+  ...without(usable, ["dependencies"]),
   ...expect(exclusiveBounds, Number.isFinite, "a number"),
   ...expect(["deprecated"], isBoolean, "true or false"),
+]);
+
+const draft2020 = new Map([
+  ...without(draft2019, ["additionalItems"]),
   ...expect(["items"], isSchema, 'a schema; use "prefixItems" of draft 2020-12 for a tuple'),
 ]);
+
+const byDraft = { 4: draft4, 6: draft6, 7: draft7, 2019: draft2019, 2020: draft2020 };
 
 /** Returns false if a keyword's value means nothing. Such a keyword is ignored. */
 export function isUsable(key: string, value: unknown): boolean {
@@ -83,8 +97,11 @@ export function isUsable(key: string, value: unknown): boolean {
 }
 
 /** Returns what the value should be if a new schema may not have it, and otherwise null. */
-export function checkKeyword(key: string, value: unknown, draft: number): string | null {
-  const older = draft === 4 ? draft4 : draft7;
-  const expectation = (draft >= 2019 ? draft2019 : older).get(key);
+export function checkKeyword(
+  key: string,
+  value: unknown,
+  draft: keyof typeof byDraft,
+): string | null {
+  const expectation = byDraft[draft].get(key);
   return expectation === undefined || expectation.test(value) ? null : expectation.description;
 }
