@@ -1,5 +1,6 @@
 // JSON.stringify and JSON.parse change some values silently. These functions report them instead.
 import { bounded, quoted } from "@sordini/base";
+import { jsonDepthMax } from "@sordini/schemas/format";
 import { SerializationError } from "./errors.ts";
 
 type Properties = Readonly<Record<string, unknown>>;
@@ -21,9 +22,7 @@ export function findNonJson(
 ): Change | null {
   if (typeof value === "string" || typeof value === "boolean" || value === null) return null;
   if (typeof value === "number" && Math.abs(value) <= Number.MAX_SAFE_INTEGER) return null;
-  if (depth > depthMax) {
-    throw new SerializationError(`the value is circular, or more than ${depthMax} levels deep`);
-  }
+  checkDepth(depth);
   if (Array.isArray(value)) {
     for (let index = 0; index < value.length; index++) {
       const change = findNonJson(value[index], isAllowed, depth + 1);
@@ -43,15 +42,17 @@ export function findNonJson(
   return null;
 }
 
-/** A deeper value is taken for a circular one. */
-export const depthMax = 2_000;
+function checkDepth(depth: number): void {
+  if (depth <= jsonDepthMax) return;
+  throw new SerializationError(`the value is circular, or more than ${jsonDepthMax} levels deep`);
+}
 
 /** Returns whether JSON gives back an equal value, with the same prototypes and the same keys. */
 export function isPlainJson(value: unknown, depth = 0): boolean {
   if (typeof value === "number") return Math.abs(value) <= Number.MAX_SAFE_INTEGER;
   if (typeof value !== "object") return typeof value === "string" || typeof value === "boolean";
   if (value === null) return true;
-  if (depth > depthMax) return false;
+  if (depth > jsonDepthMax) return false;
   if (Array.isArray(value)) {
     for (const item of value) if (!isPlainJson(item, depth + 1)) return false;
     return true;
@@ -68,7 +69,7 @@ export function isPlainJson(value: unknown, depth = 0): boolean {
 export function hasSameContent(value: unknown, other: unknown, depth = 0): boolean {
   if (value === other) return true;
   if (typeof value !== "object" || typeof other !== "object") return false;
-  if (value === null || other === null || depth > depthMax) return false;
+  if (value === null || other === null || depth > jsonDepthMax) return false;
   if (Array.isArray(value)) {
     if (!Array.isArray(other) || value.length !== other.length) return false;
     for (let index = 0; index < value.length; index++) {
@@ -217,13 +218,22 @@ export function parseJson(text: string): unknown {
   }
 }
 
-/** Returns whether parsed JSON has a number beyond 2^53 - 1, which may have been rounded. */
-export function hasLargeNumber(value: unknown): boolean {
+/**
+ * Returns whether parsed JSON has a number beyond 2^53 - 1, which may have been rounded. It visits
+ * the whole value, and throws SerializationError if that is too deep for the steps that follow.
+ */
+export function hasLargeNumber(value: unknown, depth = 0): boolean {
   if (typeof value === "number") return Math.abs(value) > Number.MAX_SAFE_INTEGER;
   if (typeof value !== "object" || value === null) return false;
-  if (Array.isArray(value)) return value.some(hasLargeNumber);
-  for (const key in value) if (hasLargeNumber((value as Properties)[key])) return true;
-  return false;
+  checkDepth(depth);
+  let isFound = false;
+  if (Array.isArray(value)) {
+    for (const item of value) if (hasLargeNumber(item, depth + 1)) isFound = true;
+  } else {
+    for (const key in value)
+      if (hasLargeNumber((value as Properties)[key], depth + 1)) isFound = true;
+  }
+  return isFound;
 }
 
 /** Parses valid JSON, with the integers beyond 2^53 - 1 as bigints. */

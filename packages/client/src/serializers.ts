@@ -1,4 +1,5 @@
 import { utf8DecodeExact } from "@sordini/base";
+import { isDeeperThan, isStackOverflow, nestingDepthMax } from "@sordini/schemas/format";
 import { readFrame } from "@sordini/schemas/wire";
 import { SerializationError } from "./errors.ts";
 import {
@@ -77,15 +78,34 @@ export function schemaJson(
   schema: StandardSchema,
   prepare: (value: unknown) => unknown,
 ): Serde<unknown> {
-  const serde: Serde<unknown> = {
-    serialize: (value) => toValidatedJson(schema, prepare(value), "omit"),
-    deserialize: (value) => outputOf(read(schema, jsonTextOf(value))),
+  const write = (value: unknown, undeclared: Undeclared) => {
+    try {
+      return toValidatedJson(schema, prepare(value), undeclared);
+    } catch (error) {
+      throw explainOverflow(error);
+    }
   };
-  const serializeKey = (key: unknown, undeclared: Undeclared) =>
-    toValidatedJson(schema, prepare(key), undeclared);
+  const serde: Serde<unknown> = {
+    serialize: (value) => write(value, "omit"),
+    deserialize(value) {
+      try {
+        return outputOf(read(schema, jsonTextOf(value)));
+      } catch (error) {
+        throw explainOverflow(error);
+      }
+    },
+  };
   // If the property were enumerable, the method in `{ ...serde, serialize }` would be ignored.
-  return Object.defineProperty(serde, "serializeKey", { value: serializeKey });
+  return Object.defineProperty(serde, "serializeKey", { value: write });
 }
+
+/** A schema's library sees a value first, and may overflow the stack below our own limit. */
+function explainOverflow(cause: unknown): unknown {
+  if (!isStackOverflow(cause)) return cause;
+  return new SerializationError(`the value is ${tooDeepForSchema}`, { cause });
+}
+
+const tooDeepForSchema = "circular, or too deep for its schema's library";
 
 /** What happens to the fields that a schema does not declare. */
 type Undeclared = "omit" | "refuse" | "keep";
@@ -218,6 +238,10 @@ function validate(schema: StandardSchema, value: unknown): SchemaResult<unknown>
   const result = schema["~standard"].validate(value);
   if (result instanceof Promise) {
     result.catch(() => {}); // Avoid an unhandled rejection.
+    // Zod also returns a promise if it has overflowed the stack.
+    if (isDeeperThan(value, nestingDepthMax)) {
+      throw new SerializationError(`the value is ${tooDeepForSchema}`);
+    }
     throw new SerializationError(
       "the schema validates asynchronously, but a serde must be synchronous",
     );

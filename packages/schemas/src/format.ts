@@ -55,6 +55,53 @@ export class SchemaError extends Error {
 /** How deeply a schema or a value may be nested. It keeps recursion far from the stack's limit. */
 export const nestingDepthMax = 200;
 
+/** How deeply an Avro or Protobuf value may be nested in the SDK, whose recursion is leaner. */
+export const valueDepthMax = 1_000;
+
+/** How deeply a JSON value may be nested in the SDK and in a filter. */
+export const jsonDepthMax = 2_000;
+
+/** Returns the error for a value that has more than `valueDepthMax` levels. */
+export function tooDeepError(): SchemaError {
+  return new SchemaError(`The value is circular, or nested more than ${valueDepthMax} levels deep`);
+}
+
+/** Returns whether a value has more levels of objects and arrays, as a circular one does. */
+export function isDeeperThan(value: unknown, levels: number): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  if (levels <= 0) return true;
+  if (Array.isArray(value)) return value.some((item) => isDeeperThan(item, levels - 1));
+  for (const key in value) {
+    if (isDeeperThan((value as Record<string, unknown>)[key], levels - 1)) return true;
+  }
+  return false;
+}
+
+export function isStackOverflow(error: unknown): boolean {
+  return error instanceof RangeError && error.message.includes("call stack");
+}
+
+/**
+ * Makes a function throw SchemaError if it overflows the stack. Libraries recurse from each named
+ * type to those that it uses. Large schemas with cycles have long chains of that kind, and no fixed
+ * limit would admit all of those that work.
+ */
+export function explainingOverflow<Parameters extends unknown[], Result>(
+  run: (...parameters: Parameters) => Result,
+): (...parameters: Parameters) => Result {
+  return (...parameters) => {
+    try {
+      return run(...parameters);
+    } catch (cause) {
+      if (!isStackOverflow(cause)) throw cause;
+      throw new SchemaError(
+        "The schema has too long a chain of types that contain each other, or the value is too deep for it",
+        { cause },
+      );
+    }
+  };
+}
+
 /** A comparison reports at most this many incompatibilities. */
 export const incompatibilitiesMax = 20;
 

@@ -1,4 +1,5 @@
 import { describeTooLarge, isTooLargeToParse, utf8Decode } from "@sordini/base";
+import { isDeeperThan, jsonDepthMax } from "@sordini/schemas/format";
 import { partOf, type SearchedRecord, type Side } from "./record.ts";
 
 export interface ReadOptions {
@@ -64,9 +65,12 @@ export class Variables {
 
 /** A reviver makes parsing several times as slow, and only numbers beyond 2^53 need one. */
 function parseExactly(json: string, fields: readonly string[] | null): unknown {
-  const conversion = { isRounded: false };
-  const value = withCelTypes(JSON.parse(json), fields, conversion);
+  const conversion = { isRounded: false, depth: 0 };
+  const parsed: unknown = JSON.parse(json);
+  const value = withCelTypes(parsed, fields, conversion);
   if (!conversion.isRounded) return value;
+  // The reviver also recurses into the fields that the expression does not use.
+  if (isDeeperThan(parsed, jsonDepthMax + 1)) throw tooDeepError();
   const exact: unknown = JSON.parse(json, (_key, each: unknown, context?: { source?: string }) => {
     return typeof each === "number" ? (numberOf(context?.source ?? "") ?? each) : each;
   });
@@ -86,19 +90,31 @@ export function numberOf(text: string): number | bigint | null {
 function withCelTypes(
   value: unknown,
   fields: readonly string[] | null,
-  conversion: { isRounded: boolean },
+  conversion: { isRounded: boolean; depth: number },
 ): unknown {
   if (typeof value === "number") {
     if (Math.abs(value) > Number.MAX_SAFE_INTEGER) conversion.isRounded = true;
     return Number.isSafeInteger(value) ? BigInt(value) : value;
   }
   if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map((item) => withCelTypes(item, null, conversion));
+  if (conversion.depth++ > jsonDepthMax) throw tooDeepError();
+  if (Array.isArray(value)) {
+    // A callback would triple the stack frames of each level.
+    const items: unknown[] = [];
+    for (const item of value) items.push(withCelTypes(item, null, conversion));
+    conversion.depth--;
+    return items;
+  }
   // The library finds an object's type in its `constructor`, which is also a valid JSON key.
   const map = new Map<string, unknown>();
   for (const name of fields ?? Object.keys(value)) {
     if (!Object.hasOwn(value, name)) continue;
     map.set(name, withCelTypes((value as Record<string, unknown>)[name], null, conversion));
   }
+  conversion.depth--;
   return map;
+}
+
+function tooDeepError(): Error {
+  return new Error(`The JSON is nested more than ${jsonDepthMax} levels deep`);
 }

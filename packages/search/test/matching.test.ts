@@ -92,6 +92,14 @@ test.each([
   expect(filter.firstError).toContain(advice);
 });
 
+test("a filter refuses a value that is nested too deeply", () => {
+  const filter = filterOf("value.n != null");
+  const valueOf = (levels: number) => `{"n":${"[".repeat(levels)}1e30${"]".repeat(levels)}}`;
+  expect(filter.matches(recordOf({ value: valueOf(1_999) }))).toBe(true);
+  expect(filter.matches(recordOf({ value: valueOf(100_000) }))).toBe(false);
+  expect(filter.firstError).toContain("more than 2000 levels");
+});
+
 test("keys, headers and values without fields compare with numbers", () => {
   const headers = [{ key: "n", value: Buffer.from("3") }];
   const filter = filterOf("key == 7 && headers.n == 3 && value == 42");

@@ -58,12 +58,15 @@ export function avro(schema: AvroSchema, options: AvroOptions = {}): Serde<unkno
   checkRegistryOptions(options, ["references"]);
   const isTypeName = typeof schema === "string" && /^[\w.]+$/.test(schema);
   const local = localSchema("AVRO", isTypeName ? `"${schema}"` : schema, options.references);
-  const { type: own } = parseLocal(local, parseAvro);
+  const { own, layout } = parseLocal(local, (resolved) => {
+    const { type } = parseAvro(resolved);
+    return { own: type, layout: avroLayout(type) };
+  });
   const format: RegisteredFormat<unknown> = {
     compare: ({ reader, writer, strictness }) =>
       compareAvro({ reader: parseAvro(reader).type, writer: parseAvro(writer).type }, strictness),
     local,
-    payloadLayout: `Avro ${avroLayout(own)}`,
+    payloadLayout: `Avro ${layout}`,
     readerOf: (writer, { isLossless }) =>
       avroValueReader({ reader: own, writer: parseAvro(writer).type, isLossless }),
     converterTo(latest) {

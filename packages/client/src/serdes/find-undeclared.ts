@@ -1,5 +1,6 @@
 // Compares a value with the structure of its schema, to find the fields that are not declared.
 import { quoted } from "@sordini/base";
+import { jsonDepthMax } from "@sordini/schemas/format";
 import {
   plainSpelling,
   refusesMisspellings,
@@ -7,7 +8,7 @@ import {
   spellingsOf,
 } from "@sordini/schemas/spelling";
 import { SerializationError } from "../errors.ts";
-import { depthMax, hasToJson, isRecord, storedFormOf } from "../json-text.ts";
+import { hasToJson, isRecord, storedFormOf } from "../json-text.ts";
 import { copyWith, type Path } from "./edited-copy.ts";
 import type { Child, Structure } from "./structure.ts";
 import { unusedFields } from "./unused-fields.ts";
@@ -122,7 +123,7 @@ function searchIn(shape: Shape, value: unknown): UndeclaredField[] {
 
 function visit(shapes: readonly Shape[], given: unknown, search: Search): void {
   // The encoder reports a circular value.
-  if (typeof given !== "object" || given === null || search.path.length > depthMax) return;
+  if (typeof given !== "object" || given === null || search.path.length > jsonDepthMax) return;
   if (given instanceof Date || given instanceof Uint8Array) return;
   const value = hasToJson(given) ? storedFormOf(given) : given;
   if (!Array.isArray(value) && !isRecord(value)) return;

@@ -1,5 +1,10 @@
 import type { ResolvedSchema, SchemaType } from "@sordini/model/schemas";
-import { SchemaError } from "@sordini/schemas/format";
+import {
+  explainingOverflow,
+  isDeeperThan,
+  nestingDepthMax,
+  SchemaError,
+} from "@sordini/schemas/format";
 import { formatValue, invalid } from "../options.ts";
 import type { ReferencedSchema } from "./options.ts";
 
@@ -19,7 +24,13 @@ export function localSchema(
   return { schemaType, schema: textOf(schema), references: withTexts(references) };
 }
 
-function withTexts(references: readonly ReferencedSchema<unknown>[]): ReferencedSchema<string>[] {
+function withTexts(
+  references: readonly ReferencedSchema<unknown>[],
+  depth = 0,
+): ReferencedSchema<string>[] {
+  if (depth > nestingDepthMax) {
+    throw invalid(`references are circular, or nested more than ${nestingDepthMax} levels deep`);
+  }
   if (!Array.isArray(references) || references.some((each) => typeof each?.name !== "string")) {
     throw invalid(
       `references must be an array of { name, schema }, got ${formatValue(references)}`,
@@ -28,15 +39,20 @@ function withTexts(references: readonly ReferencedSchema<unknown>[]): Referenced
   return references.map((reference: ReferencedSchema<unknown>) => ({
     ...reference,
     schema: textOf(reference.schema),
-    references: withTexts(reference.references ?? []),
+    references: withTexts(reference.references ?? [], depth + 1),
   }));
 }
 
 function textOf(schema: unknown): string {
   // `readFileSync` keeps the byte order mark that some editors write.
   if (typeof schema === "string") return schema.replace(/^\uFEFF/, "");
-  if (typeof schema === "object" && schema !== null) return JSON.stringify(schema);
-  throw invalid(`A schema must be an object or its text, got ${formatValue(schema)}`);
+  if (typeof schema !== "object" || schema === null) {
+    throw invalid(`A schema must be an object or its text, got ${formatValue(schema)}`);
+  }
+  if (isDeeperThan(schema, nestingDepthMax + 1)) {
+    throw invalid(`The schema is circular, or nested more than ${nestingDepthMax} levels deep`);
+  }
+  return JSON.stringify(schema);
 }
 
 /** Calls `parse` with the schema and its dependencies. Throws INVALID_CONFIG for a bad one. */
@@ -50,7 +66,8 @@ export function parseLocal<T>(local: LocalSchema, parse: (schema: ResolvedSchema
   local.references.forEach(collect);
   const dependencies = Array.from(texts, ([name, schema]) => ({ name, schema }));
   try {
-    return parse({ schemaType: local.schemaType, schema: local.schema, dependencies });
+    const { schemaType, schema } = local;
+    return explainingOverflow(parse)({ schemaType, schema, dependencies });
   } catch (error) {
     throw error instanceof SchemaError ? invalid(error.message) : error;
   }

@@ -10,7 +10,7 @@ import {
   toBinary,
 } from "@bufbuild/protobuf";
 import { FeatureSet_FieldPresence } from "@bufbuild/protobuf/wkt";
-import { SchemaError } from "@sordini/schemas/format";
+import { isDeeperThan, SchemaError, tooDeepError, valueDepthMax } from "@sordini/schemas/format";
 import { plainSpelling, refusesMisspellings } from "@sordini/schemas/spelling";
 import { findNonJson, isRecord, refuseChange } from "../json-text.ts";
 import { formatValue } from "../options.ts";
@@ -24,19 +24,20 @@ type Properties = Readonly<Record<string, unknown>>;
  * protobuf-es takes every object with a `$typeName` for complete, and would write a missing string
  * as "undefined". But such an object may have been modified, or stored under an older schema.
  */
-export function toMessage(message: DescMessage, value: unknown, holder?: DescField): Message {
-  checkType(message, value, holder);
+export function toMessage(message: DescMessage, value: unknown, depth = 1): Message {
+  if (depth > valueDepthMax) throw tooDeepError();
+  checkType(message, value);
   const result: Message & Record<string, unknown> = create(message);
   let isComplete = true;
   for (const field of message.fields) {
     if (value[(field.oneof ?? field).localName] === undefined) isComplete = false;
     else if (field.oneof === undefined && isGiven(field, value)) {
-      result[field.localName] = toField(field, value[field.localName]);
+      result[field.localName] = toField(field, value[field.localName], depth);
     }
   }
   if (!isComplete) refuseMisspelled(message, value);
   for (const oneof of message.oneofs) {
-    result[oneof.localName] = toOneof(oneof, value[oneof.localName] ?? {});
+    result[oneof.localName] = toOneof(oneof, value[oneof.localName] ?? {}, depth);
   }
   const { $typeName, $unknown } = value as Partial<Message>;
   if ($typeName !== undefined && $unknown !== undefined) {
@@ -123,31 +124,37 @@ function refuseMisspelled(message: DescMessage, value: Properties): void {
   }
 }
 
-function toOneof(oneof: DescOneof, content: unknown): Properties {
+function toOneof(oneof: DescOneof, content: unknown, depth: number): Properties {
   if (isRecord(content)) {
     const field = oneof.fields.find(({ localName }) => localName === content.case);
-    if (field !== undefined) return { case: content.case, value: toItem(field, content.value) };
+    if (field !== undefined)
+      return { case: content.case, value: toItem(field, content.value, depth) };
     if (Object.values(content).every((item) => item === undefined)) return { case: undefined };
   }
   const cases = oneof.fields.map(({ localName }) => `"${localName}"`).join(" | ");
   throw mismatch(oneof, `{ case: ${cases}, value }`, content);
 }
 
-function toField(field: DescField, content: unknown): unknown {
+function toField(field: DescField, content: unknown, depth: number): unknown {
   if (field.fieldKind === "list") {
     if (!Array.isArray(content)) throw mismatch(field, "an array", content);
-    return Array.from(content, (item) => toItem(field, item));
+    // With callbacks, `valueDepthMax` levels would nearly fill the stack.
+    const items = [];
+    for (let at = 0; at < content.length; at++) items.push(toItem(field, content[at], depth));
+    return items;
   }
-  if (field.fieldKind !== "map") return toItem(field, content);
+  if (field.fieldKind !== "map") return toItem(field, content, depth);
   if (!isRecord(content)) throw mismatch(field, "a plain object", content);
-  const entries = Object.entries(content).map(([key, item]) => {
+  const entries = Object.entries(content);
+  for (const entry of entries) {
+    const key = entry[0];
     if (!isMapKey(field.mapKey, key)) throw mismatch(field, `${nameOf(field.mapKey)} keys`, key);
-    return [key, toItem(field, item)];
-  });
+    entry[1] = toItem(field, entry[1], depth);
+  }
   return Object.fromEntries(entries);
 }
 
-function toItem(field: DescField, item: unknown): unknown {
+function toItem(field: DescField, item: unknown, depth: number): unknown {
   const { message, parent } = field;
   if (message === undefined) return checkedScalar(field, field.scalar ?? ScalarType.INT32, item);
   // protobuf-es represents a wrapper as its value, and a Struct as JSON.
@@ -159,8 +166,11 @@ function toItem(field: DescField, item: unknown): unknown {
     message.typeName !== "google.protobuf.Struct" ||
     parent.typeName === "google.protobuf.Value"
   ) {
-    return toMessage(message, item, field);
+    checkType(message, item, field);
+    return toMessage(message, item, depth + 1);
   }
+  // Each level of JSON is stored as two messages: a Struct or ListValue, and a Value.
+  if (isDeeperThan(item, Math.floor((valueDepthMax - depth) / 2))) throw tooDeepError();
   refuseChange(findNonJson(item, Number.isFinite));
   if (!isRecord(item) || someString(item, (text) => !text.isWellFormed())) {
     throw mismatch(field, "a JSON object without lone surrogates", item);
@@ -219,7 +229,7 @@ export function exactDecoder(message: DescMessage): (body: Uint8Array) => Messag
   for (const field of fields) for (const nested of field.message?.fields ?? []) fields.add(nested);
   const isValidated = [...fields].every((field) => field.utf8Validation);
   return (body) => {
-    const value = fromBinary(message, body);
+    const value = fromBinary(message, body, { recursionLimit: valueDepthMax });
     if (isValidated || !someString(value, (text) => text.includes("\ufffd"))) return value;
     if (countReplacements(toBinary(message, value)) <= countReplacements(body)) return value;
     throw new SchemaError(`A string in ${message.typeName} is not UTF-8. Declare it as bytes.`);

@@ -8,7 +8,7 @@ import {
   toBinary,
 } from "@bufbuild/protobuf";
 import type { ResolvedSchema } from "@sordini/model/schemas";
-import { SchemaError } from "@sordini/schemas/format";
+import { explainingOverflow, SchemaError } from "@sordini/schemas/format";
 import {
   compileProto,
   type IndexedFile,
@@ -89,7 +89,9 @@ export function protobuf(
     },
   };
   const payloadSerde: Serde<object, Message> = {
-    serialize: (value) => Buffer.concat([ownPath, toBinary(message, toMessage(message, value))]),
+    serialize: explainingOverflow((value) =>
+      Buffer.concat([ownPath, toBinary(message, toMessage(message, value))]),
+    ),
     deserialize: readerOf(indexed, message),
   };
   return registeredSerde(payloadSerde, format, options);
@@ -143,7 +145,7 @@ function fromGenerated(message: DescMessage, options: ProtobufOptions): LocalMes
 
 /** Protobuf would decode almost any message as any other, so the writer's type name must match. */
 function readerOf(writer: IndexedFile, own: DescMessage): (payload: Uint8Array) => Message {
-  const decode = exactDecoder(own);
+  const decode = explainingOverflow(exactDecoder(own));
   return (payload) => {
     const { message, body } = readIndexPath(writer, payload);
     if (message.typeName === own.typeName) return decode(body);

@@ -1,5 +1,5 @@
 import { describePath, joinPath } from "../field-path.ts";
-import { SchemaError } from "../format.ts";
+import { SchemaError, valueDepthMax } from "../format.ts";
 import { AvroReader } from "./binary.ts";
 import { compareAvro, selectBranch } from "./compare.ts";
 import { encodeDefault } from "./encode.ts";
@@ -60,6 +60,17 @@ class ConversionError extends SchemaError {
 export class Input extends AvroReader {
   /** A null or an empty record takes no space, so a few bytes could describe an enormous value. */
   #valuesLeft = (1 << 20) + 10 * this.remaining;
+  #depth = 0;
+
+  /** Begins a record, an array or a map. After an error, the input is not used again. */
+  enter(): void {
+    if (++this.#depth <= valueDepthMax) return;
+    throw new SchemaError(`The data is nested more than ${valueDepthMax} levels deep`);
+  }
+
+  leave(): void {
+    this.#depth--;
+  }
 
   countValues(count: number): void {
     this.#valuesLeft -= count;
@@ -161,12 +172,14 @@ class Resolver {
     const read: Read = (input) => {
       steps ??= this.#steps(pair);
       input.countValues(pair.writer.fields.size);
+      input.enter();
       // Because the copy has all fields as its own, even `__proto__` is safe to assign.
       const record: Fields = { ...template };
       for (const step of steps) {
         const value = readField(step, input);
         if (step.name !== null) record[step.name] = value;
       }
+      input.leave();
       return record;
     };
     byWriter.set(pair.writer, read);
@@ -224,12 +237,14 @@ function readField({ name, read }: Step, input: Input): unknown {
 
 function readBlocks<T>(input: Input, readItem: (input: Input) => T): T[] {
   const items: T[] = [];
+  input.enter();
   for (let count = input.number(); count !== 0; count = input.number()) {
     // A negative count is followed by the size of the block, which only helps to skip it.
     if (count < 0) input.long();
     input.countValues(Math.abs(count));
     for (let left = Math.abs(count); left > 0; left--) items.push(readItem(input));
   }
+  input.leave();
   return items;
 }
 

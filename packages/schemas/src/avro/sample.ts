@@ -1,6 +1,9 @@
-import { SchemaError, sampleValuesMax } from "../format.ts";
+import { nestingDepthMax, SchemaError, sampleValuesMax } from "../format.ts";
 import { decimalTypeOf, timeTypeOf } from "./logical-types.ts";
 import type { AvroType } from "./types.ts";
+
+/** A few records that each contain the next one twice can require billions of values. */
+const requiredValuesMax = 100_000;
 
 /** Returns a JSON value of the type. Throws SchemaError if every value would be infinite. */
 export function sampleAvro(root: AvroType, nowMs: number): unknown {
@@ -8,6 +11,11 @@ export function sampleAvro(root: AvroType, nowMs: number): unknown {
   // The result is undefined for a record within itself, so that its parent makes another choice.
   const sample = (type: AvroType, parents: readonly AvroType[]): unknown => {
     const isLarge = ++count > sampleValuesMax;
+    if (count > requiredValuesMax || parents.length > nestingDepthMax) {
+      throw new SchemaError(
+        `A sample would have more than ${requiredValuesMax} values or ${nestingDepthMax} levels`,
+      );
+    }
     if (type.kind === "record") {
       if (parents.includes(type)) return undefined;
       const entries = Array.from(

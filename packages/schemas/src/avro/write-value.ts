@@ -1,7 +1,7 @@
 import { types } from "node:util";
 import { bounded, quoted } from "@sordini/base";
 import { describePath, joinPath } from "../field-path.ts";
-import { SchemaError } from "../format.ts";
+import { SchemaError, tooDeepError, valueDepthMax } from "../format.ts";
 import { plainSpelling, refusesMisspellings, type Spellings, spellingsOf } from "../spelling.ts";
 import { AvroWriter } from "./binary.ts";
 import { encodeDefault } from "./encode.ts";
@@ -43,6 +43,8 @@ export function avroFromValue(type: AvroType, value: unknown): Uint8Array {
 class ValueWriter extends AvroWriter {
   /** Describes a misspelled field. As a mismatch, it would make a union choose another branch. */
   misspelling: string | null = null;
+  /** The number of records, arrays and maps that are being written. */
+  depth = 0;
 }
 
 interface Mismatch {
@@ -56,20 +58,36 @@ const spellingsByRecord = new WeakMap<RecordType, Spellings>();
 const floatBytes = Buffer.alloc(8);
 const defaults = new WeakMap<Field, Uint8Array | null>();
 
-/** Returns null, or the reason why the value does not fit. `fits` justifies the casts. */
+/**
+ * Returns null, or the reason why the value does not fit. `fits` justifies the casts. The functions
+ * that recurse leave other work to helpers, so that `valueDepthMax` levels of them fit the stack.
+ */
 function write(type: AvroType, value: unknown, writer: ValueWriter): Mismatch | null {
-  if (!fits(type, value)) {
-    return { path: "", reason: `expected ${describeType(type)}, but got ${describeValue(value)}` };
+  if (!fits(type, value)) return unexpected(type, value);
+  if (type.kind === "union") return writeUnion(type, value, writer);
+  if (type.kind !== "record" && type.kind !== "array" && type.kind !== "map") {
+    writeScalar(type, value, writer);
+    return null;
   }
+  if (++writer.depth > valueDepthMax) throw tooDeepError();
+  const mismatch =
+    type.kind === "record"
+      ? writeRecord(type, value as Fields, writer)
+      : writeBlock(type, value as object, writer);
+  writer.depth--;
+  return mismatch;
+}
+
+function unexpected(type: AvroType, value: unknown): Mismatch {
+  return { path: "", reason: `expected ${describeType(type)}, but got ${describeValue(value)}` };
+}
+
+function writeScalar(
+  type: Exclude<AvroType, { kind: "union" | "record" | "array" | "map" }>,
+  value: unknown,
+  writer: ValueWriter,
+): void {
   switch (type.kind) {
-    case "union":
-      return writeUnion(type, value, writer);
-    case "record":
-      return writeRecord(type, value as Fields, writer);
-    case "array":
-      return writeBlock(type.items, [...(value as unknown[]).entries()], writer);
-    case "map":
-      return writeBlock(type.values, Object.entries(value as Fields), writer);
     case "null":
       break;
     case "boolean":
@@ -98,7 +116,6 @@ function write(type: AvroType, value: unknown, writer: ValueWriter): Mismatch | 
       writer.long(type.symbols.indexOf(value as string));
       break;
   }
-  return null;
 }
 
 /** Checks the value itself, but not the fields or items inside it. */
@@ -201,10 +218,13 @@ function defaultOf(field: Field): Uint8Array | null {
 
 /** Writes the items of an array, whose keys are numbers, or the entries of a map. */
 function writeBlock(
-  type: AvroType,
-  entries: readonly [number | string, unknown][],
+  block: Extract<AvroType, { kind: "array" | "map" }>,
+  content: object,
   writer: ValueWriter,
 ): Mismatch | null {
+  const type = block.kind === "array" ? block.items : block.values;
+  const entries: readonly [number | string, unknown][] =
+    block.kind === "array" ? [...(content as unknown[]).entries()] : Object.entries(content);
   if (entries.length > 0) writer.long(entries.length);
   for (const [key, value] of entries) {
     if (typeof key === "string") {
@@ -220,15 +240,11 @@ function writeBlock(
 
 /** Uses the branch that the value names, or else the first of those that change it the least. */
 function writeUnion({ branches }: UnionType, value: unknown, writer: ValueWriter): Mismatch | null {
-  const fitting = branches.filter((branch) => fits(branch, value));
-  const named = fitting.find(
-    (branch) => branch.kind === "record" && branch.name === (value as Fields)[typeNameKey],
-  );
-  const candidates = named === undefined ? fitting : [named];
-  candidates.sort((a, b) => changeOf(a, value) - changeOf(b, value));
+  const candidates = candidatesOf(branches, value);
   const { length: start, misspelling } = writer;
   let first: Mismatch | null = null;
-  for (const [index, branch] of candidates.entries()) {
+  for (let index = 0; index < candidates.length; index++) {
+    const branch = candidates[index] as AvroType;
     writer.length = start;
     writer.misspelling = misspelling;
     writer.long(branches.indexOf(branch));
@@ -240,6 +256,15 @@ function writeUnion({ branches }: UnionType, value: unknown, writer: ValueWriter
     first ??= mismatch;
   }
   return first;
+}
+
+function candidatesOf(branches: readonly AvroType[], value: unknown): AvroType[] {
+  const fitting = branches.filter((branch) => fits(branch, value));
+  const named = fitting.find(
+    (branch) => branch.kind === "record" && branch.name === (value as Fields)[typeNameKey],
+  );
+  if (named !== undefined) return [named];
+  return fitting.sort((a, b) => changeOf(a, value) - changeOf(b, value));
 }
 
 /** Throws, because a guess could store one kind of event as another that has the same fields. */

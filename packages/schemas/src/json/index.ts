@@ -4,7 +4,7 @@ import type { ResolvedSchema, Strictness } from "@sordini/model/schemas";
 import type { ErrorObject } from "ajv";
 import { parseFirstJson, parseJson, sortKeys, stringifyJson } from "../exact-json.ts";
 import { describePath, incompatibility, joinPath } from "../field-path.ts";
-import { SchemaError, type SchemaFormat } from "../format.ts";
+import { explainingOverflow, SchemaError, type SchemaFormat } from "../format.ts";
 import { fieldTypeOf } from "../typed.ts";
 import { SchemaGraph } from "./graph.ts";
 import { sampleJson } from "./sample.ts";
@@ -63,7 +63,7 @@ export function jsonValidator(
 ): (value: unknown) => void {
   const graph = new SchemaGraph();
   const root = graph.add(schema, strictness);
-  return (value) => {
+  return explainingOverflow((value) => {
     const validate = graph.validator(root);
     if (validate(value)) return;
     const [{ instancePath, message = "is invalid", params }] = validate.errors as [ErrorObject];
@@ -75,5 +75,5 @@ export function jsonValidator(
     throw new SchemaError(
       `The value does not match its JSON schema at ${describePath(path)}: ${bounded(message)}`,
     );
-  };
+  });
 }

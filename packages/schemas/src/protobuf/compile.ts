@@ -14,7 +14,7 @@ import type { ResolvedSchema, Strictness } from "@sordini/model/schemas";
 import { nestingDepthMax, SchemaError } from "../format.ts";
 import { builtInPaths, findBuiltIn, placeholderDirectory } from "./built-in.ts";
 import { link, unknownTypesOf } from "./link.ts";
-import { applyOptions } from "./options.ts";
+import { applyOptions, checkOptionDepths } from "./options.ts";
 import { type ParsedFile, parseProto } from "./parser.ts";
 import type { SourceDetails } from "./print.ts";
 import { candidatesFor, definitionsOf, isType, SymbolTable } from "./symbols.ts";
@@ -40,6 +40,7 @@ export function compileProto(
 ): CompiledSchema {
   const loader = new Loader(schema);
   const root = loader.load(rootPath, schema.schema, strictness);
+  if (strictness !== "lenient") checkOptionDepths(root);
   // Options need the types of their values, and then change how fields are encoded. So the
   // registry is built once to interpret them, and once more to reflect them.
   const registryWithoutOptions = buildRegistry(loader.files);

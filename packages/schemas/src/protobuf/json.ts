@@ -28,6 +28,8 @@ import {
 } from "@bufbuild/protobuf/wkt";
 import { parseScaled } from "../avro/logical-types.ts";
 import { JsonNumber } from "../exact-json.ts";
+import { isDeeperThan, nestingDepthMax } from "../format.ts";
+import { refuseBlankIntegers } from "./blank-integers.ts";
 
 type Properties = Record<string, unknown>;
 
@@ -63,7 +65,12 @@ interface ParseOptions {
 export function parseMessage(type: DescMessage, text: string, options: ParseOptions): Message {
   const revive = (_key: string, value: unknown, context?: { source?: string }) =>
     typeof value === "number" ? keepDigits(value, context?.source ?? "", options) : value;
-  const json = JSON.parse(text, mayRound.test(text) ? revive : undefined) as JsonValue;
+  const plain = JSON.parse(text) as JsonValue;
+  // Unlike the parser itself, a reviver recurses. The last level may be an empty list or map.
+  if (isDeeperThan(plain, nestingDepthMax + 1)) {
+    throw new Error(`it is nested more than ${nestingDepthMax} levels deep`);
+  }
+  const json = mayRound.test(text) ? (JSON.parse(text, revive) as JsonValue) : plain;
   return buildMessage(type, json, options.registry);
 }
 
@@ -96,6 +103,7 @@ function buildMessage(type: DescMessage, json: JsonValue, registry: Registry): M
       const isStruct = own.name === "Struct" && isObject(value);
       return isStruct ? mapItems(value, unwrapNonFinite) : unwrapNonFinite(value);
     }
+    refuseBlankIntegers(own, given, registry);
     if (!isObject(given)) return given;
     if (isWellKnown(own)) {
       const empty = emptyValues.get(own.typeName);
@@ -135,6 +143,7 @@ function parseAny(any: DescMessage, json: JsonObject, registry: Registry): Prope
   const type = any.name === "Any" ? registry.getMessage(name) : undefined;
   const holdsAny = name === any.typeName;
   if (type === undefined || (isWellKnown(type) && !holdsAny)) {
+    if (type !== undefined) refuseBlankIntegers(type, fields["value"], registry);
     const given = dynamicTypes.test(name) ? toDoubles(json) : json;
     return { ...fromJson(any, quoteNumbers(given), { registry }), typeUrl };
   }

@@ -3,6 +3,16 @@ import { mergeFromText } from "@bufbuild/protobuf/txtpb";
 import type { ParsedFile, ParsedOption } from "./parser.ts";
 import { qualify, type SymbolTable } from "./symbols.ts";
 
+/** The text parser of protobuf-es has the same limit. */
+const optionDepthMax = 100;
+
+/** Throws if an option is too deep to be interpreted. A stored schema keeps such an option as text. */
+export function checkOptionDepths({ options }: ParsedFile): void {
+  const option = options.find(({ depth }) => depth > optionDepthMax);
+  if (option === undefined) return;
+  throw option.syntaxError(`An option may be nested at most ${optionDepthMax} levels deep.`);
+}
+
 /**
  * Stores the options of a parsed file in its descriptor.
  *

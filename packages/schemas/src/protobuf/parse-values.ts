@@ -9,6 +9,8 @@ export interface OptionText {
   readonly path: readonly string[];
   /** The value in Protobuf's text format, with uniform white space. */
   readonly value: string;
+  /** The levels of messages in the name and the value together. */
+  readonly depth: number;
 }
 
 /** Parses `name = value`, such as `(confluent.field_meta).doc = "The price"`. */
@@ -21,12 +23,15 @@ export function parseOption(tokens: Tokens): OptionText {
       tokens.expect(")");
     } else {
       if (tokens.current.kind !== "name") throw tokens.expected("the name of an option");
-      path.push(...tokens.next().text.replace(/^\./, "").split("."));
+      for (const name of tokens.next().text.replace(/^\./, "").split(".")) path.push(name);
     }
   } while (tokens.current.text.startsWith("."));
   tokens.expect("=");
   const isNested = ["{", "["].includes(tokens.current.text);
-  return { path, value: isNested ? parseBraces(tokens) : parseScalar(tokens) };
+  const { value, levels } = isNested
+    ? parseBraces(tokens)
+    : { value: parseScalar(tokens), levels: 0 };
+  return { path, value, depth: path.length - 1 + levels };
 }
 
 function parseScalar(tokens: Tokens): string {
@@ -38,20 +43,24 @@ function parseScalar(tokens: Tokens): string {
   return sign + tokens.next().text;
 }
 
-function parseBraces(tokens: Tokens): string {
+function parseBraces(tokens: Tokens): { value: string; levels: number } {
   let value = "";
   let previous = "";
   let depth = 0;
+  let openMessages = 0;
+  let levels = 0;
   do {
     if (tokens.current.kind === "end") throw tokens.expected('"}"');
     const { text } = tokens.next();
     if (text === "{" || text === "[") depth++;
     if (text === "}" || text === "]") depth--;
+    if (text === "{" || text === "<") levels = Math.max(levels, ++openMessages);
+    if (text === "}" || text === ">") openMessages--;
     const isAttached = ["", "[", "-", "/"].includes(previous) || /^[\]:,;/]$/.test(text);
     value += isAttached ? text : ` ${text}`;
     previous = text;
   } while (depth > 0);
-  return value;
+  return { value, levels };
 }
 
 /**

@@ -7,7 +7,7 @@ import {
 } from "@bufbuild/protobuf";
 import { nestedTypes, reflect, type ReflectMessage } from "@bufbuild/protobuf/reflect";
 import { FeatureSet_FieldPresence, isWrapperDesc, type Timestamp } from "@bufbuild/protobuf/wkt";
-import { SchemaError } from "../format.ts";
+import { isStackOverflow, SchemaError } from "../format.ts";
 import {
   fitLong,
   itemBytes,
@@ -155,7 +155,7 @@ export function explainFailure<T>(problem: string, convert: () => T): T {
   try {
     return convert();
   } catch (cause) {
-    if (!(cause instanceof Error)) throw cause;
+    if (!(cause instanceof Error) || isStackOverflow(cause)) throw cause;
     throw new SchemaError(`${problem}: ${cause.message}`, { cause });
   }
 }

@@ -25,6 +25,19 @@ test.each([
   expect(JSON.parse(text)).toEqual({ it: expected });
 });
 
+test.each([
+  ["int64 it = 1;", '" "'],
+  ["repeated uint64 it = 1;", '["1", "\\t"]'],
+  ["map<string, sint64> it = 1;", '{"a": " "}'],
+  ["map<fixed64, string> it = 1;", '{" ": "a"}'],
+  ["int64 n = 2; M it = 1;", '{"n": " "}'],
+  ["google.protobuf.Int64Value it = 1;", '" "'],
+  ["google.protobuf.Timestamp it = 1;", '{"seconds": " "}'],
+  ["google.protobuf.Any it = 1;", '{"@type": "x/google.protobuf.UInt64Value", "value": " "}'],
+])("blank text is not the number 0 in %s", (fields, json) => {
+  expect(() => codecOf(fields).fromJson(`{"it": ${json}}`)).toThrow("blank text");
+});
+
 test("such a value is read back anywhere, and does not change how other fields are printed", () => {
   const codec = codecOf(`repeated google.protobuf.FieldMask masks = 1; map<int64, M> by_id = 2;
     oneof choice { google.protobuf.Any any = 3; int32 other = 4; } repeated E phases = 5;

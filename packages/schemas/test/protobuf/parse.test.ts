@@ -10,7 +10,8 @@ const strict = { strictness: "strict" } as const;
 const canonicalOf = (body: string) => protobufFormat.parse(proto3(body), strict).canonical;
 
 test("loadFormat finds the format", async () => {
-  expect(await loadFormat("PROTOBUF")).toBe(protobufFormat);
+  const schema = proto3("message M {}");
+  expect((await loadFormat("PROTOBUF")).parse(schema)).toEqual(protobufFormat.parse(schema));
 });
 
 describe("the canonical text", () => {
