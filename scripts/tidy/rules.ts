@@ -433,7 +433,8 @@ export const rawTextWords: readonly BannedWord[] = [
 export const commandText = new RegExp(
   [
     /\b(sordini(?! node )|kafka-[a-z-]+\.sh|kcat) ((?![.,;:)]\s)[^"`\n])*/.source,
-    /--(topic|group|profile|store|allow|skip|config|append|cursor|user|tls-\w+)[ =][^\s']+/.source,
+    /--(topic|group|profile|store|allow|skip|config|append|cursor|user)[ =][^\s']+/.source,
+    /--(cluster|accept-gaps|tls-\w+)[ =][^\s']+/.source,
   ].join("|"),
   "g",
 );

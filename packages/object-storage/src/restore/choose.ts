@@ -1,4 +1,5 @@
 import type { Millis } from "@sordini/base";
+import { shellQuote } from "@sordini/base/commands";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import { affectsTopic, type Backup, type BackupTopic } from "../format/backup.ts";
 import { type BackupEntry, getBackup, listBackupEntries } from "../format/backup-store.ts";
@@ -195,6 +196,6 @@ function throwNotFound(choice: BackupChoice, excludedClusters: readonly string[]
   if (excludedClusters.length === 0) {
     throw new RestoreError(`${problem}. See \`sordini backup list --from URL\`.`);
   }
-  const options = excludedClusters.map((id) => `--cluster=${id}`).join(" or ");
+  const options = excludedClusters.map((id) => `--cluster=${shellQuote(id)}`).join(" or ");
   throw new RestoreError(`${problem} of this cluster's data. To use another's, add ${options}`);
 }

@@ -1,4 +1,5 @@
 import { counted, type TopicId } from "@sordini/base";
+import { cliFlags } from "@sordini/base/commands";
 import {
   isMirrorMark,
   restorePendingKey,
@@ -164,7 +165,9 @@ function gapsOf(backup: Backup, planned: readonly PlannedTopic[], request: Resto
   for (const name of acceptGaps === true ? [] : acceptGaps) {
     if (planned.some(({ definition }) => definition.name === name)) continue;
     const advice =
-      request.as === undefined ? "" : `. Use the new name: --accept-gaps ${request.as}`;
+      request.as === undefined
+        ? ""
+        : `. Use the new name: ${cliFlags({ "accept-gaps": request.as })}`;
     throw new RestoreError(
       `--accept-gaps takes topics of this restore, and "${name}" is not one${advice}`,
     );
