@@ -20,11 +20,12 @@ export async function openManifest(admin: Admin, target: Target): Promise<Manife
   const { files } = destination.paths;
   const { clusterId } = await admin.describeCluster();
   const { topicId } = await describeTopic(admin, topic);
-  // This comes first, because another exporter writes the manifest before its first file.
-  // An export that has begun skips the listing, which would pass every file that was deleted.
-  const hasFiles = (await destination.read(manifestName)) === null && (await destination.hasFile());
   await checkConditionalCreate(destination);
-  const manifest = await readDocument(destination, manifestName, manifestSchema);
+  let manifest = await readDocument(destination, manifestName, manifestSchema);
+  // An export that has begun skips the listing, which would pass every file that was deleted.
+  const hasFiles = manifest === null && (await destination.hasFile());
+  // Another exporter may have written the manifest, and then its first file, meanwhile.
+  if (hasFiles) manifest = await readDocument(destination, manifestName, manifestSchema);
   if (manifest === null) {
     if (hasFiles) {
       throw new ExportError(
