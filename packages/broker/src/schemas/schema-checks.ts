@@ -16,6 +16,7 @@ import {
   contentOf,
   findVersion,
   fingerprintOf,
+  latestVersionOf,
   matchesMetadata,
   mayReadAny,
   mergeMetadata,
@@ -24,7 +25,7 @@ import {
   type RegistryImage,
   resolveSchema,
   type StoredVersion,
-  versionsOf,
+  unsortedVersionsOf,
   withNextVersion,
 } from "@sordini/coordinators/schemas";
 import { incompatibilitiesReportedMax } from "../limits.ts";
@@ -70,14 +71,10 @@ export class SchemaChecks {
     const own = mergeMetadata(given.metadata);
     // Empty metadata replaces that of the latest version, whereas absent metadata inherits it.
     const inherited = id === undefined ? nextMetadata(image, subject, given.metadata) : own;
-    // The registry that is being imported may have given different ids to equivalent texts.
-    const candidates = versionsOf(image, request)
-      .filter((each) => each.schemaType === given.schemaType && each.id === (id ?? each.id))
-      .filter((each) => [own, inherited].some((wanted) => matchesMetadata(wanted, each.metadata)))
-      .reverse();
+    const search = versionSearch(image, request, [own, inherited]);
     const hasSameReferences = referenceMatcher(authorized);
     const findText = (text: string) =>
-      candidates.find((each) => each.schema === text && hasSameReferences(each));
+      search.newest((each) => each.schema === text && hasSameReferences(each));
     // Every producer registers or looks up its schema when it starts, usually with the same text.
     const unchanged = isNormalizedByClient ? undefined : findText(given.schema);
     if (unchanged !== undefined) return contentOf(unchanged);
@@ -86,14 +83,15 @@ export class SchemaChecks {
     const parse = (strictness: Strictness) =>
       this.#parse(given, { strictness, isNormalizedByClient });
     const validated = await parse(this.#strictness(isLenient));
-    const mayBeStored = isFailure(validated) && !isLenient && candidates.length > 0;
+    const mayBeStored =
+      isFailure(validated) && !isLenient && search.newest(() => true) !== undefined;
     const parsed = mayBeStored ? await parse("lenient") : validated;
     if (isFailure(parsed)) return parsed;
     const schema = isNormalized ? parsed.normalized : parsed.canonical;
     // To a client that normalizes, the position of a map among nested messages means nothing.
     const wanted = (isNormalizedByClient && parsed.reordered) || parsed.normalized;
     const stored =
-      findText(schema) ?? (await this.#findEquivalent({ ...given, schema: wanted }, candidates));
+      findText(schema) ?? (await this.#findEquivalent({ ...given, schema: wanted }, search));
     if (stored !== null) return isFailure(stored) ? stored : contentOf(stored);
     if (isFailure(validated)) return validated;
     const metadata = id === undefined ? withNextVersion(image, subject, inherited) : own;
@@ -147,9 +145,7 @@ export class SchemaChecks {
   #authorizedVersionOf({ subject, version }: SchemaReference): number | Failure {
     const { image, call } = this.#options;
     if (version === -1) {
-      return (
-        call.checkDescribe(subject) ?? versionsOf(image, { subject }).at(-1)?.version ?? version
-      );
+      return call.checkDescribe(subject) ?? latestVersionOf(image, { subject })?.version ?? version;
     }
     const found = findVersion(image, { subject, version });
     const view = { image, mayDescribe: call.mayDescribe };
@@ -163,7 +159,7 @@ export class SchemaChecks {
    */
   async #findEquivalent(
     normalized: Schema,
-    versions: readonly StoredVersion[],
+    search: VersionSearch,
   ): Promise<StoredVersion | Failure | null> {
     const { normalizedFingerprints: fingerprints } = this.#options;
     const { schemaType, references } = normalized;
@@ -174,6 +170,7 @@ export class SchemaChecks {
     });
     const hasSameReferences = referenceMatcher(references);
     const mayBeInlined = schemaType === "AVRO" && references.length === 0;
+    const versions = search.all((each) => fingerprints.get(each)?.includes(wanted) ?? true);
     for (const version of versions) {
       if (!mayBeInlined && !hasSameReferences(version)) continue;
       if (!fingerprints.has(version)) {
@@ -195,6 +192,38 @@ export class SchemaChecks {
     const resolved = resolveSchema(this.image, schema);
     return isFailure(resolved) ? resolved : this.#options.checker.parse(resolved, options);
   }
+}
+
+type VersionTest = (version: StoredVersion) => boolean;
+
+/** Finds those versions of a subject that pass a test, and that a request's schema may equal. */
+interface VersionSearch {
+  /** Returns them in descending order. */
+  all(test: VersionTest): StoredVersion[];
+  newest(test: VersionTest): StoredVersion | undefined;
+}
+
+/** The test runs first, so that a subject's long history is neither compared in full nor sorted. */
+function versionSearch(
+  image: RegistryImage,
+  request: CheckedRequest,
+  metadata: readonly Schema["metadata"][],
+): VersionSearch {
+  // The registry that is being imported may have given different ids to equivalent texts.
+  const isCandidate: VersionTest = (each) =>
+    each.schemaType === request.schema.schemaType &&
+    each.id === (request.id ?? each.id) &&
+    metadata.some((wanted) => matchesMetadata(wanted, each.metadata));
+  let versions: readonly StoredVersion[] | undefined;
+  const all = (test: VersionTest) =>
+    (versions ??= unsortedVersionsOf(image, request))
+      .filter((each) => test(each) && isCandidate(each))
+      .sort((a, b) => b.version - a.version);
+  const latest = latestVersionOf(image, request);
+  return {
+    all,
+    newest: (test) => (latest && test(latest) && isCandidate(latest) ? latest : all(test)[0]),
+  };
 }
 
 /** Returns the fingerprints of the normalized forms in which a client may send a version. */

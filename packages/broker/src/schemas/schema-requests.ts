@@ -22,7 +22,7 @@ import {
   requiredComparisons,
   type StoredVersion,
   toSchemaVersion,
-  versionsOf,
+  unsortedVersionsOf,
 } from "@sordini/coordinators/schemas";
 import { registrationAttemptsMax } from "../limits.ts";
 import type { RegistryCall } from "./api.ts";
@@ -65,8 +65,10 @@ export class SchemaRequests {
         mayReadAny({ image, mayDescribe: call.mayDescribe }, versions)
           ? null
           : call.checkDescribe(request.subject);
-      const schema =
-        checkReadable(versionsOf(image, request)) ?? (await checks.storedFormOf(request, "find"));
+      const denied = call.mayDescribe(request.subject)
+        ? null
+        : checkReadable(unsortedVersionsOf(image, request));
+      const schema = denied ?? (await checks.storedFormOf(request, "find"));
       if (isFailure(schema)) return schema;
       const found = lookUpSchema(image, { ...request, schema });
       if (isFailure(found)) return checkReadable([]) ?? found;

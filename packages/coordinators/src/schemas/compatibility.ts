@@ -1,6 +1,6 @@
 import { type Failure, isFailure } from "@sordini/base";
 import type { CompatibilityLevel, Schema, SchemaRequest } from "@sordini/model/schemas";
-import { type RegistryImage, type StoredVersion, versionsOf } from "./image.ts";
+import { latestVersionOf, newestFirst, type RegistryImage, type StoredVersion } from "./image.ts";
 import { dependenciesOf } from "./references.ts";
 import { configOf, withNextVersion } from "./settings.ts";
 
@@ -19,11 +19,11 @@ export function requiredComparisons(
   const { level, compatibilityGroup } = configOf(image, subject);
   const groupOf = ({ metadata }: Schema) =>
     compatibilityGroup && (metadata?.properties ?? {})[compatibilityGroup];
-  const versions = versionsOf(image, { subject })
-    .filter((version) => groupOf(version) === groupOf(schema))
-    .reverse();
-  const compared = level.endsWith("_TRANSITIVE") ? versions : versions.slice(0, 1);
-  return compared.flatMap((version) => comparisonsWith(version, level));
+  const versions = newestFirst(image, { subject }).filter(
+    (version) => groupOf(version) === groupOf(schema),
+  );
+  const compared = level.endsWith("_TRANSITIVE") ? versions : versions.take(1);
+  return compared.flatMap((version) => comparisonsWith(version, level)).toArray();
 }
 
 /** Returns the checks that a level requires against one version: none, one or both directions. */
@@ -48,7 +48,7 @@ export function basisOf(
   if (isFailure(dependencies)) return dependencies;
   const comparisons = requiredComparisons(image, { subject, schema });
   const { level: _, ...options } = configOf(image, subject);
-  const inherited = versionsOf(image, { subject }).at(-1)?.metadata;
+  const inherited = latestVersionOf(image, { subject })?.metadata;
   return [
     JSON.stringify([options, inherited, withNextVersion(image, subject, schema.metadata)]),
     ...dependencies.map(({ version }) => `references ${version.fingerprint}`),

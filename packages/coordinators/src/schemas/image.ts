@@ -1,12 +1,15 @@
 import type { Offset } from "@sordini/base";
-import type { RegistryMode, SchemaVersion, SubjectVersion } from "@sordini/model/schemas";
+import type { RegistryMode, Schema, SchemaVersion, SubjectVersion } from "@sordini/model/schemas";
 import { PersistentMap } from "@sordini/metadata";
+import { fingerprintOf, isSameSchema } from "./fingerprint.ts";
 import { entryOverheadBytes } from "./limits.ts";
 import { jsonBytesOf } from "./metadata.ts";
 import type { ConfigValue, RegistryRecord } from "./records.ts";
 
 /** The state that `_schemas` describes. It is immutable, and successive images share structure. */
 export interface RegistryImage extends Indexes {
+  /** It has the same keys as `bySubject`. */
+  readonly summaries: PersistentMap<string, SubjectSummary>;
   /** The settings, by `scopeKey`. */
   readonly compatibility: PersistentMap<string, ConfigValue>;
   readonly mode: PersistentMap<string, RegistryMode>;
@@ -26,6 +29,18 @@ export interface RegistryImage extends Indexes {
   readonly spellings: PersistentMap<string, readonly string[]>;
   /** The records of other writers' open transactions, by producer id. */
   readonly uncommitted: PersistentMap<number, readonly LoggedRecord[]>;
+}
+
+/** What a registration needs to know about all versions of a subject, even soft-deleted ones. */
+interface SubjectSummary {
+  readonly lastVersion: number;
+  readonly versionBytes: number;
+}
+
+interface VersionFilter {
+  readonly subject: string;
+  /** Whether to include soft-deleted versions. */
+  readonly deleted?: boolean | undefined;
 }
 
 export interface LoggedRecord {
@@ -59,6 +74,7 @@ export const emptyImage: RegistryImage = {
   byGuid: PersistentMap.empty(),
   byFingerprint: PersistentMap.empty(),
   byReference: PersistentMap.empty(),
+  summaries: PersistentMap.empty(),
   compatibility: PersistentMap.empty(),
   mode: PersistentMap.empty(),
   maxId: 0,
@@ -84,12 +100,55 @@ export function findVersion(image: RegistryImage, name: SubjectVersion): StoredV
 }
 
 /** Returns a subject's versions in ascending order, by default without the soft-deleted ones. */
-export function versionsOf(
+export function versionsOf(image: RegistryImage, filter: VersionFilter): StoredVersion[] {
+  return unsortedVersionsOf(image, filter).sort((a, b) => a.version - b.version);
+}
+
+export function unsortedVersionsOf(
   image: RegistryImage,
-  { subject, deleted }: { readonly subject: string; readonly deleted?: boolean | undefined },
+  { subject, deleted }: VersionFilter,
 ): StoredVersion[] {
-  return (image.bySubject.get(subject)?.values() ?? [])
-    .filter((each) => deleted === true || !each.deleted)
+  const all = image.bySubject.get(subject)?.values() ?? [];
+  return all.filter((each) => deleted === true || !each.deleted);
+}
+
+/** Yields a subject's versions in descending order. It sorts them only once it reaches a gap. */
+export function* newestFirst(
+  image: RegistryImage,
+  filter: VersionFilter,
+): Generator<StoredVersion> {
+  const { subject, deleted } = filter;
+  let version = image.summaries.get(subject)?.lastVersion ?? 0;
+  for (; version > 0; version--) {
+    const found = findVersion(image, { subject, version });
+    if (found === undefined) break;
+    if (deleted === true || !found.deleted) yield found;
+  }
+  if (version === 0) return;
+  const earlier = unsortedVersionsOf(image, filter).filter((each) => each.version < version);
+  yield* earlier.sort((a, b) => b.version - a.version);
+}
+
+export function latestVersionOf(
+  image: RegistryImage,
+  filter: VersionFilter,
+): StoredVersion | undefined {
+  return newestFirst(image, filter).find(() => true);
+}
+
+/** Returns the subject's versions that have exactly this schema, in ascending order. */
+export function versionsWith(
+  image: RegistryImage,
+  { subject, deleted, schema }: VersionFilter & { readonly schema: Schema },
+): StoredVersion[] {
+  const inSubject = image.bySubject.get(subject);
+  const equal = inSubject && image.byFingerprint.get(fingerprintOf(schema));
+  if (inSubject === undefined || equal === undefined) return [];
+  // Thousands of subjects can share one schema.
+  return (equal.size < inSubject.size ? equal : inSubject)
+    .values()
+    .filter((each) => each.subject === subject && (deleted === true || !each.deleted))
+    .filter((each) => isSameSchema(each, schema))
     .sort((a, b) => a.version - b.version);
 }
 
@@ -107,7 +166,13 @@ export function referrersOf(image: RegistryImage, name: SubjectVersion): StoredV
 export function withVersion(before: RegistryImage, version: StoredVersion): RegistryImage {
   const image = withoutVersion(before, version);
   const indexes = indexesWith(image, version);
-  return { ...image, ...indexes, versionBytes: image.versionBytes + bytesOf(version) };
+  const bytes = bytesOf(version);
+  const { lastVersion = 0, versionBytes = 0 } = image.summaries.get(version.subject) ?? {};
+  const summaries = image.summaries.set(version.subject, {
+    lastVersion: Math.max(lastVersion, version.version),
+    versionBytes: versionBytes + bytes,
+  });
+  return { ...image, ...indexes, summaries, versionBytes: image.versionBytes + bytes };
 }
 
 /** Soft-deletes a version of the image. Its index keys and its size stay the same. */
@@ -120,7 +185,18 @@ export function withoutVersion(image: RegistryImage, name: SubjectVersion): Regi
   if (version === undefined) return image;
   const key = versionKey(version);
   const indexes = updateIndexes(image, version, (entries) => entries.delete(key));
-  return { ...image, ...indexes, versionBytes: image.versionBytes - bytesOf(version) };
+  const { subject } = version;
+  const bytes = bytesOf(version);
+  const last = newestFirst(image, { subject, deleted: true }).find((each) => each !== version);
+  const { versionBytes } = image.summaries.get(subject) as SubjectSummary;
+  const summaries =
+    last === undefined
+      ? image.summaries.delete(subject)
+      : image.summaries.set(subject, {
+          lastVersion: last.version,
+          versionBytes: versionBytes - bytes,
+        });
+  return { ...image, ...indexes, summaries, versionBytes: image.versionBytes - bytes };
 }
 
 function indexesWith(image: RegistryImage, version: StoredVersion): Indexes {
@@ -148,11 +224,10 @@ function updateIndexes(
 
 /** Returns what one subject adds to `imageBytes`. */
 export function subjectBytes(image: RegistryImage, subject: string): number {
-  const versions = image.bySubject.get(subject)?.values() ?? [];
   const settings = [image.compatibility, image.mode].filter((each) => each.has(scopeKey(subject)));
   const optionBytes = optionBytesOf(image.compatibility.get(scopeKey(subject)));
   const settingBytes = optionBytes + settings.length * entryOverheadBytes;
-  return versions.reduce((sum, each) => sum + bytesOf(each), settingBytes);
+  return (image.summaries.get(subject)?.versionBytes ?? 0) + settingBytes;
 }
 
 /** Returns the estimated memory of the image. */

@@ -4,9 +4,11 @@ export { contentOf, fingerprintOf, referenceMatcher } from "./fingerprint.ts";
 export {
   emptyImage,
   findVersion,
+  latestVersionOf,
   type RegistryImage,
   type StoredVersion,
   subjectBytes,
+  unsortedVersionsOf,
   versionsOf,
 } from "./image.ts";
 export * from "./limits.ts";

@@ -12,14 +12,16 @@ import type {
   SubjectVersion,
   VersionRequest,
 } from "@sordini/model/schemas";
-import { contentOf, isSameSchema } from "./fingerprint.ts";
+import { contentOf } from "./fingerprint.ts";
 import {
   findVersion,
+  latestVersionOf,
   referrersOf,
   type RegistryImage,
   type StoredVersion,
   versionsIn,
   versionsOf,
+  versionsWith,
 } from "./image.ts";
 import { listedEntryLength, listedSchemasLengthMax } from "./limits.ts";
 import { jsonLengthOf } from "./metadata.ts";
@@ -36,8 +38,11 @@ export function getVersions(
   request: SubjectRequest & IncludingDeleted,
 ): readonly StoredVersion[] | Failure {
   const versions = versionsOf(image, request);
-  if (versions.length > 0) return versions;
-  return failure("SUBJECT_NOT_FOUND", `Subject ${quoted(request.subject)} not found`);
+  return versions.length > 0 ? versions : subjectNotFound(request);
+}
+
+function subjectNotFound({ subject }: SubjectRequest): Failure {
+  return failure("SUBJECT_NOT_FOUND", `Subject ${quoted(subject)} not found`);
 }
 
 /** Returns one version, or an error that says whether the subject or the version is missing. */
@@ -50,9 +55,9 @@ export function getVersion(
     const found = checkVersion(version) ?? findVersion(image, { subject, version });
     if (found !== undefined && (isFailure(found) || deleted || !found.deleted)) return found;
   }
-  const versions = getVersions(image, request);
-  if (isFailure(versions)) return versions;
-  if (version === "latest") return versions.at(-1) as StoredVersion;
+  const latest = latestVersionOf(image, request);
+  if (latest === undefined) return subjectNotFound(request);
+  if (version === "latest") return latest;
   const message = `Version ${version} of subject ${quoted(subject)} not found`;
   return failure("SCHEMA_VERSION_NOT_FOUND", message);
 }
@@ -62,7 +67,7 @@ export function findSchema(
   image: RegistryImage,
   request: SchemaInSubject,
 ): StoredVersion | undefined {
-  return versionsOf(image, request).findLast((each) => isSameSchema(each, request.schema));
+  return versionsWith(image, request).at(-1);
 }
 
 /** Like `findSchema`, but returns SUBJECT_NOT_FOUND or SCHEMA_NOT_FOUND if there is none. */
@@ -70,8 +75,7 @@ export function lookUpSchema(
   image: RegistryImage,
   request: SchemaInSubject,
 ): StoredVersion | Failure {
-  const versions = getVersions(image, request);
-  if (isFailure(versions)) return versions;
+  if (latestVersionOf(image, request) === undefined) return subjectNotFound(request);
   const message = `Schema not found in subject ${quoted(request.subject)}`;
   return findSchema(image, request) ?? failure("SCHEMA_NOT_FOUND", message);
 }
@@ -128,7 +132,11 @@ export function listSchemas(
     return failure("INVALID_REQUEST", "The offset and the limit of a list must not be negative");
   }
   const page = findSubjects(view, request)
-    .flatMap((subject) => versionsOf(view.image, { subject, deleted }).slice(latestOnly ? -1 : 0))
+    .flatMap((subject) =>
+      latestOnly
+        ? (latestVersionOf(view.image, { subject, deleted }) ?? [])
+        : versionsOf(view.image, { subject, deleted }),
+    )
     .slice(offset, offset + limit);
   const length = page.reduce((sum, version) => sum + listedLengthOf(version), 0);
   if (length <= listedSchemasLengthMax) return page.map(toSchemaVersion);

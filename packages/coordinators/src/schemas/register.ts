@@ -3,7 +3,13 @@ import type { RegisteredSchema, Schema, SchemaVersion } from "@sordini/model/sch
 import { basisChanged, type Change, type RegisterCommand } from "./commands.ts";
 import { basisOf } from "./compatibility.ts";
 import { fingerprintOf, isSameSchema } from "./fingerprint.ts";
-import { findVersion, type RegistryImage, versionsIn, versionsOf } from "./image.ts";
+import {
+  findVersion,
+  latestVersionOf,
+  type RegistryImage,
+  versionsIn,
+  versionsWith,
+} from "./image.ts";
 import { int32Max, versionsPerSubjectMax } from "./limits.ts";
 import { toSchemaVersion } from "./queries.ts";
 import type { RegistryRecord } from "./records.ts";
@@ -19,11 +25,9 @@ export function register(
   command: RegisterCommand,
 ): Change<SchemaVersion> | Failure {
   const { subject, schema } = command;
-  const existing = versionsOf(image, { subject }).findLast(
+  const existing = versionsWith(image, { subject, schema }).findLast(
     (each) =>
-      isSameSchema(each, schema) &&
-      each.id === (command.id ?? each.id) &&
-      each.version === (command.version ?? each.version),
+      each.id === (command.id ?? each.id) && each.version === (command.version ?? each.version),
   );
   if (existing !== undefined) return { records: [], reply: toSchemaVersion(existing) };
   const refused =
@@ -84,14 +88,13 @@ function resolvesTo(image: RegistryImage, id: number, schema: Schema): boolean {
 
 function chooseVersion(image: RegistryImage, command: RegisterCommand): number | Failure {
   const { subject, id } = command;
-  const versions = versionsOf(image, { subject, deleted: true });
-  if (versions.length >= versionsPerSubjectMax) {
+  if ((image.bySubject.get(subject)?.size ?? 0) >= versionsPerSubjectMax) {
     return notPermitted(
       `Subject ${quoted(subject)} has reached the limit of ${versionsPerSubjectMax} versions. ` +
         "Delete some of them permanently.",
     );
   }
-  const next = (versions.at(-1)?.version ?? 0) + 1;
+  const next = (latestVersionOf(image, { subject, deleted: true })?.version ?? 0) + 1;
   const { version = next } = command;
   const invalid = checkVersion(version);
   if (invalid !== null) return invalid;

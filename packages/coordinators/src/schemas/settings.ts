@@ -16,7 +16,7 @@ import {
   type SettingRequest,
 } from "@sordini/model/schemas";
 import { type Change, type RegistryContext, tombstonesOf } from "./commands.ts";
-import { type RegistryImage, scopeKey, versionsOf } from "./image.ts";
+import { type RegistryImage, scopeKey, latestVersionOf } from "./image.ts";
 import { mergeMetadata, readOptions, versionProperty } from "./metadata.ts";
 import { configValueOf, type RegistryRecord } from "./records.ts";
 import { checkSubject } from "./validate.ts";
@@ -46,7 +46,7 @@ export function nextMetadata(
   own: SchemaMetadata | undefined,
 ): SchemaMetadata | undefined {
   const { defaultMetadata, overrideMetadata } = configOf(image, subject);
-  const specific = own ?? versionsOf(image, { subject }).at(-1)?.metadata;
+  const specific = own ?? latestVersionOf(image, { subject })?.metadata;
   return mergeMetadata(defaultMetadata, specific, overrideMetadata);
 }
 
@@ -57,7 +57,7 @@ export function withNextVersion(
   metadata: SchemaMetadata | undefined,
 ): SchemaMetadata | undefined {
   if (metadata?.properties?.[versionProperty] === undefined) return metadata;
-  const next = (versionsOf(image, { subject, deleted: true }).at(-1)?.version ?? 0) + 1;
+  const next = (latestVersionOf(image, { subject, deleted: true })?.version ?? 0) + 1;
   return mergeMetadata(metadata, { properties: { [versionProperty]: String(next) } });
 }
 
@@ -185,7 +185,7 @@ function checkScope(subject: string | null): Failure | null {
 
 function hasVersions(image: RegistryImage, scope: string | null): boolean {
   const subjects = scope === null ? image.bySubject.keys() : [scope];
-  return subjects.some((subject) => versionsOf(image, { subject }).length > 0);
+  return subjects.some((subject) => latestVersionOf(image, { subject }) !== undefined);
 }
 
 function nameOf(subject: string | null): string {

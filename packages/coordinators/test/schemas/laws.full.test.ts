@@ -264,7 +264,8 @@ test("a search among a subject's versions does not read the request's references
   expect(findSchema(registry.image, request)).toBeUndefined();
   const versions = registry.image.bySubject.get("a")?.values();
   expect(versions?.filter(referenceMatcher([counted]))).toEqual([]);
-  expect(reads).toBe(1);
+  // The fingerprint and the matcher each read them once.
+  expect(reads).toBe(2);
 });
 
 test("long names count towards the size of the registry", () => {
