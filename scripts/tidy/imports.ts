@@ -216,7 +216,8 @@ export function coresImportNoLibrary({ packages }: Repository): string[] {
 
 /** Checks that each package declares exactly the dependencies that it imports. */
 export function dependenciesAreDeclared(repository: Repository): string[] {
-  const shared = Object.keys(repository.root.manifest.devDependencies ?? {});
+  const { manifest: root } = repository.root;
+  const shared = Object.keys({ ...root.devDependencies, ...root.optionalDependencies });
   return [...repository.packages, ...repository.examples].flatMap((user) => {
     const { dependencies = {}, devDependencies = {}, peerDependencies = {} } = user.manifest;
     const { optionalDependencies = {} } = user.manifest;
@@ -315,6 +316,7 @@ function entriesOf(user: Package, root: Package): string[] {
     ...Object.values(user.manifest.bin ?? {}).map((path) => prefix + path.replace(/^\.\//, "")),
     ...scriptFiles(user.manifest.scripts).map((path) => prefix + path.replace(/^\.\//, "")),
     ...scriptFiles(root.manifest.scripts),
+    ...Object.values(root.manifest.bin ?? {}),
     ...Object.values(tasks).flatMap(({ command }) => scriptFiles({ command })),
     ...toolEntries.filter(() => user.directory === ""),
     ...user.files.map(({ path }) => path).filter((path) => path.startsWith(plantedBugs)),

@@ -322,8 +322,8 @@ const codes: Readonly<Record<string, FileErrorCode>> = {
 };
 
 /**
- * Returns the sizes that `df` reports. Blocks are counted in units of `frsize`, which Node has since
- * 26.1. `bsize` is the best size of a transfer, and is 256 times as large on virtiofs.
+ * Returns the sizes that `df` reports. Blocks are counted in units of `frsize`, which Node has
+ * since 26.1. `bsize` is the best size of a transfer, and is 256 times as large on virtiofs.
  */
 async function spaceOf(
   directory: string,

@@ -1,8 +1,8 @@
-import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join, posix } from "node:path";
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { buildProduct } from "./build.ts";
 import { root } from "./checkout.ts";
-import { products, sordini } from "./products.ts";
+import { products } from "./products.ts";
 
 /** The fields of the repository's package.json that an installation from git uses. */
 interface RootManifest {
@@ -41,11 +41,9 @@ export async function replaceSourcesWithProducts(): Promise<void> {
     rmSync(workspace, { recursive: true });
     renameSync(join(root, "dist", product.directory), workspace);
   }
-  const program = posix.relative(posix.dirname(bin.sordini), `${workspaceOf(sordini)}/lib`);
-  writeFileSync(
-    join(root, bin.sordini),
-    `#!/usr/bin/env node\nrequire("${program}/sordini.js");\n`,
-  );
+  const command = join(root, bin.sordini);
+  mkdirSync(dirname(command));
+  writeFileSync(command, '#!/usr/bin/env node\nrequire("../lib/sordini.js");\n');
   // Without `scripts`, npm does not run `prepare` a second time when it packs the clone.
   const files = products.map(workspaceOf);
   const packed = { name, license, engines, bin, files, dependencies, optionalDependencies };
