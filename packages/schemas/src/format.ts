@@ -95,7 +95,7 @@ export function explainingOverflow<Parameters extends unknown[], Result>(
     } catch (cause) {
       if (!isStackOverflow(cause)) throw cause;
       throw new SchemaError(
-        "The schema has too long a chain of types that contain each other, or the value is too deep for it",
+        "The schema has too long a chain of types, or the value is too deep for this schema",
         { cause },
       );
     }

@@ -7,11 +7,16 @@ const loaders: Record<SchemaType, () => Promise<SchemaFormat>> = {
   PROTOBUF: async () => (await import("./protobuf/index.ts")).protobufFormat,
 };
 
+const loaded = new Map<SchemaType, Promise<SchemaFormat>>();
+
 /** Imports the code and the libraries of one type of schema. */
 export async function loadFormat(type: SchemaType): Promise<SchemaFormat> {
   // The type may come from a record that another registry wrote.
-  if (Object.hasOwn(loaders, type)) return guardFormat(await loaders[type]());
-  throw new SchemaError(`The schema type ${type} is not supported`);
+  if (!Object.hasOwn(loaders, type))
+    throw new SchemaError(`The schema type ${type} is not supported`);
+  const format = loaded.get(type) ?? loaders[type]().then(guardFormat);
+  loaded.set(type, format);
+  return format;
 }
 
 function guardFormat(format: SchemaFormat): SchemaFormat {

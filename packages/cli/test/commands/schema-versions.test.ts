@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { imitateRegistry } from "../../../client/test/serdes/other-registries.ts";
+import { imitateRegistry } from "@sordini/schemas/test-registries";
 import { runInProcess } from "../support/console.ts";
 
 test("the versions of a subject are fetched in pages, and not one by one", async () => {

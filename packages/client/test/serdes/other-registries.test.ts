@@ -7,7 +7,7 @@ import {
   imitateRegistry,
   twoContexts,
   type Vendor,
-} from "./other-registries.ts";
+} from "@sordini/schemas/test-registries";
 
 async function clientOf(vendor: Vendor, versions: readonly ImitatedVersion[]): Promise<Client> {
   const { url } = await imitateRegistry(vendor, versions);

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { Client } from "@sordini/client";
-import { imitateRegistry, twoContexts } from "../../../client/test/serdes/other-registries.ts";
+import { imitateRegistry, twoContexts } from "@sordini/schemas/test-registries";
 import { createMessagesWorker, Inspection } from "../../src/api/messages/inspection.ts";
 
 test("one id is decoded in the registry context of each topic and side", async () => {

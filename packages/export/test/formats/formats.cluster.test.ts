@@ -3,7 +3,7 @@ import path from "node:path";
 import { Client, type ClientApi, SordiniError } from "@sordini/client";
 import { loadFormat } from "@sordini/schemas/load-format";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { imitateRegistry, twoContexts } from "../../../client/test/serdes/other-registries.ts";
+import { imitateRegistry, twoContexts } from "@sordini/schemas/test-registries";
 import { avro, decimal, type Lake, logical, startLake } from "./lake.ts";
 
 let lake: Lake;

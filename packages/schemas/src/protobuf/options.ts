@@ -6,7 +6,7 @@ import { qualify, type SymbolTable } from "./symbols.ts";
 /** The text parser of protobuf-es has the same limit. */
 const optionDepthMax = 100;
 
-/** Throws if an option is too deep to be interpreted. A stored schema keeps such an option as text. */
+/** Throws if an option is too deep to be interpreted. A stored schema keeps it as text. */
 export function checkOptionDepths({ options }: ParsedFile): void {
   const option = options.find(({ depth }) => depth > optionDepthMax);
   if (option === undefined) return;
