@@ -55,7 +55,9 @@ export class Invocation implements AsyncDisposable {
   async connect(sourceName: string): Promise<Clusters> {
     const source = await this.#open("source", await resolveSource(this.context, sourceName));
     const sourceOption = sourceName.includes(":") ? { b: sourceName } : { profile: sourceName };
-    return { source, sourceOption, target: await this.connectTarget(), warn: this.warn };
+    const target = await this.connectTarget();
+    const refusedSettings = new BoundedMap<string, true>(10_000);
+    return { source, sourceOption, target, refusedSettings, warn: this.warn };
   }
 
   async connectTarget(): Promise<Side> {

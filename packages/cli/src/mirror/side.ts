@@ -10,6 +10,8 @@ export interface Clusters {
   readonly target: Side;
   /** The option that points another command at the source, such as `--profile kafka`. */
   readonly sourceOption: CliFlags;
+  /** Has the key `TOPIC key=value` for each setting that Sordini has refused. */
+  readonly refusedSettings: Map<string, true>;
   /** Prints a warning. One with the same key, by default its text, is not repeated for a while. */
   readonly warn: (text: string, key?: string) => void;
 }

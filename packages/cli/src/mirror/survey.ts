@@ -41,7 +41,7 @@ const translations: ReadonlyMap<string, string> = new Map([
   // Tombstones stay forever.
   ["delete.retention.ms=-1", `${100 * 365 * 86_400_000}`],
   ["cleanup.policy=none", ""],
-  // Redpanda stores each batch with its producer's codec.
+  // Redpanda has long ignored this setting, so the copy keeps the codec of each batch.
   ["compression.type=none", "producer"],
 ]);
 

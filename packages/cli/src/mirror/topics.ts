@@ -86,7 +86,7 @@ async function startsOf({ source }: Clusters, original: Topic, timestampMs: numb
 
 /** Adds the partitions and applies the settings that the source's topic has gained. */
 export async function updateMirror(clusters: Clusters, pair: Pair): Promise<void> {
-  const { target } = clusters;
+  const { target, refusedSettings } = clusters;
   const { name, original, copy } = pair;
   if (copy.partitions < original.partitions) {
     await target
@@ -98,7 +98,8 @@ export async function updateMirror(clusters: Clusters, pair: Pair): Promise<void
   }
   const resource = { type: "topic", name } as const;
   const changed = copiedSettingsOf(original).filter(
-    ([key, value]) => !isSameValue(copy.settings[key], value),
+    ([key, value]) =>
+      !isSameValue(copy.settings[key], value) && !refusedSettings.has(`${name} ${key}=${value}`),
   );
   const resets = (await hasStaleDeadline(target, pair)) ? [[deadlineKey, null] as const] : [];
   await target.call(({ admin }) =>
@@ -114,9 +115,12 @@ export async function updateMirror(clusters: Clusters, pair: Pair): Promise<void
   );
 }
 
-function warnOfRefusal({ warn }: Clusters, name: string) {
-  return (setting: string, reason: string) =>
+/** Also remembers the setting, so that later polls do not send it again. */
+function warnOfRefusal({ warn, refusedSettings }: Clusters, name: string) {
+  return (setting: string, reason: string) => {
+    refusedSettings.set(`${name} ${setting}`, true);
     warn(`${name}: Sordini refuses the source's ${setting}, so it is not copied. ${reason}`);
+  };
 }
 
 /** A topic's settings omit a default deadline, so a reset on the source leaves no value to copy. */

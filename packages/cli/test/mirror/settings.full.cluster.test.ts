@@ -40,7 +40,12 @@ test("Redpanda's values are translated, and a refused one is left out with a war
     "min.cleanable.dirty.ratio": "-1",
     "max.message.bytes": "2000",
   };
-  await using running = start("run panda", { intercept: reporting(values) });
+  let changes = 0;
+  const interceptTarget: Interceptor = (apiName, send) => {
+    if (apiName === "IncrementalAlterConfigs") changes++;
+    return send();
+  };
+  await using running = start("run panda", { intercept: reporting(values), interceptTarget });
   await running.prints("min.cleanable.dirty.ratio=-1");
   await isCopied("panda");
   expect(await settingsOfCopy("panda", Object.keys(values))).toEqual({
@@ -56,6 +61,8 @@ test("Redpanda's values are translated, and a refused one is left out with a war
   await expect
     .poll(() => settingsOfCopy("panda", ["max.message.bytes"]), { timeout: 20_000 })
     .toEqual({ "max.message.bytes": "3000" });
+  // The polls have not sent the refused value again.
+  expect(changes).toBe(1);
 });
 
 test("a topic is not copied if its retention is refused", async () => {

@@ -87,22 +87,26 @@ interface CommandOptions extends Partial<Pick<Context, "environment" | "stdin">>
   /** Default: the source's address. */
   readonly from?: string;
   readonly intercept?: Interceptor;
+  /** Wraps the requests to the target. */
+  readonly interceptTarget?: Interceptor;
 }
 
 /** Returns functions that run `sordini mirror VERB --topics PATTERN ...` in this process. */
 export function commandsOf(source: TestSide, target: TestSide) {
-  const start = (line: string, { from, intercept, ...overrides }: CommandOptions = {}) => {
+  const start = (line: string, options: CommandOptions = {}) => {
+    const { from, intercept, interceptTarget, ...overrides } = options;
     const [verb = "", ...flags] = line.split(" ");
     if (!flags[0]?.startsWith("--")) flags.unshift("--topics");
     const signals = new EventEmitter();
     const context = contextOf({ signals });
     const connect: Context["connect"] = async (bootstrap, settings) => {
       const client = new Client({ bootstrap, ...settings });
-      if (intercept === undefined || bootstrap === target.cluster.bootstrap) return client;
+      const wrap = bootstrap === target.cluster.bootstrap ? interceptTarget : intercept;
+      if (wrap === undefined) return client;
       const { connections } = client.leadersContext().brokers;
       const send = connections.request.bind(connections);
       connections.request = (to, request) =>
-        intercept(request.api.name, () => send(to, request)) as never;
+        wrap(request.api.name, () => send(to, request)) as never;
       return client;
     };
     flags.push(verb === "back" ? "--to" : "--from", from ?? source.cluster.bootstrap);
