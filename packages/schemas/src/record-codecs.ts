@@ -1,5 +1,6 @@
 // Finds the schemas that records name, for the programs that show or copy records of any topic.
 import { BoundedMap } from "@sordini/base";
+import { originalTopicIn } from "@sordini/model";
 import type { Schema } from "@sordini/model/schemas";
 import { type SchemaCodec, SchemaError } from "./format.ts";
 import { type Frame, guessRecordFrame, resolveSchema, schemaIdHeaders } from "./wire.ts";
@@ -42,6 +43,8 @@ export interface Decoded {
 export interface Framed extends Frame<SchemaId> {
   /** A string is the reason why the schema cannot be used. */
   readonly codec: SchemaCodec | string;
+  /** The subject with which the schema was looked up. */
+  readonly subject: string;
 }
 
 export type Frames = Readonly<Record<Side, Framed | null>>;
@@ -78,11 +81,23 @@ export class RecordCodecs {
 
   /** Fetches the schemas that a record names. Rejects if `explain` throws. */
   async loadFrames(record: EncodedRecord): Promise<Frames> {
-    const load = async (side: Side) => {
-      const frame = frameOf(record, side);
-      return frame && { ...frame, codec: await this.load(frame.id, `${record.topic}-${side}`) };
+    return {
+      key: await this.loadFrame(record, "key"),
+      value: await this.loadFrame(record, "value"),
     };
-    return { key: await load("key"), value: await load("value") };
+  }
+
+  /** If its own topic gives an id no schema, a dead letter's original topic may do so. */
+  async loadFrame(record: EncodedRecord, side: Side): Promise<Framed | null> {
+    const frame = frameOf(record, side);
+    if (frame === null) return null;
+    const loadIn = async (topic: string) => {
+      const subject = `${topic}-${side}`;
+      return { ...frame, subject, codec: await this.load(frame.id, subject) };
+    };
+    const own = await loadIn(record.topic);
+    const origin = typeof own.codec === "string" ? originalTopicIn(record.headers) : null;
+    return origin === null ? own : loadIn(origin);
   }
 
   /** Fetches a schema of the subject's context unless it is cached. Rejects if `explain` throws. */
@@ -111,8 +126,15 @@ export class RecordCodecs {
   #cached(record: EncodedRecord, side: Side): Framed | null | undefined {
     const frame = frameOf(record, side);
     if (frame === null) return null;
-    const codec = this.#codecs.get(cacheKey(frame.id, `${record.topic}-${side}`));
-    return codec === undefined ? undefined : { id: frame.id, payload: frame.payload, codec };
+    const { id, payload } = frame;
+    let subject = `${record.topic}-${side}`;
+    let codec = this.#codecs.get(cacheKey(id, subject));
+    const origin = typeof codec === "string" ? originalTopicIn(record.headers) : null;
+    if (origin !== null) {
+      subject = `${origin}-${side}`;
+      codec = this.#codecs.get(cacheKey(id, subject));
+    }
+    return codec === undefined ? undefined : { id, payload, codec, subject };
   }
 
   async #fetch(id: SchemaId, subject: string): Promise<SchemaCodec | string> {

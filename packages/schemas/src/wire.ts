@@ -1,8 +1,9 @@
 // Confluent's wire format, which says in each key or value which schema it was written with. This
 // module imports no library, so the SDK can use it at no cost.
 import {
+  type CandidateSchema,
+  type FoundSchema,
   inContext,
-  type RegisteredSchema,
   type ResolvedSchema,
   type Schema,
 } from "@sordini/model/schemas";
@@ -79,17 +80,32 @@ function readGuidFrame(header: Uint8Array): Frame<{ readonly guid: string }> | n
   return { id: { guid }, payload: header.subarray(guidPrefixBytes) };
 }
 
-type SchemaInContext = Schema & Pick<RegisteredSchema, "context">;
+type SchemaInContext = Schema & Pick<FoundSchema, "context" | "candidates">;
+
+/** Begins the error for an id that means different schemas in these candidates' contexts. */
+export function describeCandidates(candidates: readonly CandidateSchema[]): string {
+  const contexts = candidates.map(({ context = ":.:" }) => context).join(" and ");
+  return `The id means different schemas in the contexts ${contexts}`;
+}
 
 /**
  * Collects the texts of everything that a schema references, each after its own dependencies. A
  * name is fetched once, which also ends cycles. Rejects if `getVersion` does, and with SchemaError
- * if there are more than 1,000 dependencies.
+ * if there are more than 1,000 dependencies, or if the schema's candidates differ.
  */
 export async function resolveSchema(
   schema: SchemaInContext,
   getVersion: (subject: string, version: number) => Promise<SchemaInContext>,
 ): Promise<ResolvedSchema> {
+  const { candidates = [] } = schema;
+  const texts = new Set<string>();
+  for (const each of candidates) texts.add(JSON.stringify(await resolveSchema(each, getVersion)));
+  if (texts.size > 1) {
+    throw new SchemaError(
+      `${describeCandidates(candidates)}. To choose one, append /contexts/CONTEXT to the ` +
+        "registry's URL.",
+    );
+  }
   const names = new Set<string>();
   const dependencies: { name: string; schema: string }[] = [];
   const collect = async ({ references, context }: SchemaInContext): Promise<void> => {

@@ -14,16 +14,35 @@ export interface ImitatedVersion {
   readonly deleted?: boolean;
 }
 
-/** Apicurio 2 has no paging, and Confluent's lists of subjects are limited only by a setting. */
-export type Vendor = "confluent" | "apicurio" | "apicurio 2" | "redpanda";
+/**
+ * Apicurio 2 has no paging, and Confluent's lists of subjects are limited only by a setting.
+ * Confluent 7 does not say in which subject it has found an id.
+ */
+export type Vendor = "confluent" | "confluent 7" | "apicurio" | "apicurio 2" | "redpanda";
 
-/** Serves the versions until the test ends. `requests` collects the paths of all requests. */
-export async function imitateRegistry(vendor: Vendor, versions: readonly ImitatedVersion[]) {
+/**
+ * Serves the versions until the test ends. `requests` collects the paths of all requests. A proxy
+ * responds with the status that `refuse` returns for a path and query.
+ */
+export async function imitateRegistry(
+  vendor: Vendor,
+  versions: readonly ImitatedVersion[],
+  refuse: (target: string) => number | undefined = () => undefined,
+) {
   const requests: string[] = [];
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.resume().url as string, "http://registry");
     requests.push(pathname);
+    const status = refuse(request.url as string);
+    if (status !== undefined) return void response.writeHead(status).end("Refused by the proxy");
     const path = pathname.slice(1).split("/").map(decodeURIComponent);
+    if (pathname.startsWith("/contexts/")) {
+      const context = contextOf(path.splice(0, 2)[1] as string);
+      const subject = searchParams.get("subject") ?? "";
+      if (!subject.startsWith(":.")) searchParams.set("subject", context + subject);
+      const [root, name] = path;
+      if (root === "subjects" && name?.startsWith(":.") === false) path[1] = context + name;
+    }
     const body = new Call(vendor, versions, searchParams).respond(path);
     response.writeHead("error_code" in body ? 404 : 200).end(JSON.stringify(body));
   });
@@ -72,7 +91,7 @@ const noSubject = { error_code: 40401, message: "Subject not found" };
 const noSchema = { error_code: 40403, message: "Schema not found" };
 
 const contextOf = (subject: string) => /^:\.[^:]+:/.exec(subject)?.[0] ?? "";
-const plain = (subject: string) => subject.slice(contextOf(subject).length);
+const plain = (subject: string) => subject.replace(/^:\.[^:]*:/, "");
 
 class Call {
   readonly #vendor: Vendor;
@@ -90,6 +109,9 @@ class Call {
   respond([root, ...path]: string[]): object {
     if (root === "subjects") return this.#subjects(path);
     if (root === "schemas") return this.#schemas(path);
+    if (root === "contexts") {
+      return [...new Set(this.#all.map(({ subject }) => contextOf(subject).slice(1, -1) || "."))];
+    }
     if (root !== "compatibility") return noRoute;
     const [, subject, , version] = path;
     if (version === undefined && this.#vendor === "redpanda") return noRoute;
@@ -98,7 +120,11 @@ class Call {
   }
 
   #subjects([subject, versions, version, referencedBy]: string[]): object {
-    if (subject === undefined) return this.#page([...new Set(this.#visible.map((v) => v.subject))]);
+    if (subject === undefined) {
+      const prefix = this.#vendor.startsWith("apicurio") ? "" : this.#query.get("subjectPrefix");
+      const names = [...new Set(this.#visible.map((each) => each.subject))];
+      return this.#page(names.filter((name) => name.startsWith(prefix ?? "")));
+    }
     const own = this.#visible.filter((each) => each.subject === subject);
     if (own.length === 0) return noSubject;
     if (versions === undefined) return own.at(-1) as object;
@@ -125,6 +151,8 @@ class Call {
     }
     const found = this.#byId(Number(key));
     if (found === undefined) return noSchema;
+    const { schema, references } = found;
+    if (part === undefined && this.#vendor === "confluent 7") return { schema, references };
     if (part === undefined) return { ...found, id: undefined };
     const uses = this.#visible.filter(
       ({ id, subject }) => id === found.id && contextOf(subject) === contextOf(found.subject),
@@ -139,7 +167,7 @@ class Call {
     const inContext = uses.find(({ subject }) => contextOf(subject) === contextOf(wanted));
     if (plain(wanted) === "") return inContext;
     if (contextOf(wanted) !== "") return uses.find(({ subject }) => subject === wanted);
-    return uses.find(({ subject }) => plain(subject) === wanted) ?? inContext;
+    return uses.find(({ subject }) => plain(subject) === plain(wanted)) ?? inContext;
   }
 
   #listSchemas(): object {

@@ -2,16 +2,21 @@
 // sending the bytes would silently lose that edit.
 import type { Bytes, OutgoingRecord, RecordSide } from "@sordini/client";
 import { isArray, isObject, type Json, JsonNumber, parseJson } from "@sordini/schemas/exact-json";
-import type { RecordCodecs } from "@sordini/schemas/record-codecs";
-import { guessRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
+import { frameOf, type RecordCodecs } from "@sordini/schemas/record-codecs";
 import { messageOf, UserError } from "../errors.ts";
 
 /** Returns the schema id and the payload of a key or value, or null if it names no schema. */
 export function frameIn(record: OutgoingRecord, side: RecordSide) {
-  const bytesOf = (part: Bytes) => (typeof part === "string" ? Buffer.from(part) : part);
-  const headers = record.headers as readonly (readonly [string, Bytes | null])[] | undefined;
-  const id = headers?.findLast(([name]) => name === schemaIdHeaders[side])?.[1];
-  return guessRecordFrame(bytesOf(record[side] ?? ""), id ? bytesOf(id) : null);
+  return frameOf(encodedOf(record, side), side);
+}
+
+function encodedOf(record: OutgoingRecord, side: RecordSide) {
+  const bytesOf = (part: Bytes | null) => (typeof part === "string" ? Buffer.from(part) : part);
+  const entries = (record.headers ?? []) as readonly (readonly [string, Bytes | null])[];
+  const getAll = (name: string) =>
+    entries.filter(([each]) => each === name).map(([, value]) => bytesOf(value));
+  const headers = { size: entries.length, getAll };
+  return { key: null, value: null, [side]: bytesOf(record[side] ?? ""), headers };
 }
 
 /** Rejects with a UserError that continues "line 7" unless `decoded` is what the bytes mean. */
@@ -24,8 +29,8 @@ export async function checkDecoded(
     codecs,
   }: { topic: string; side: RecordSide; decoded: Json; codecs: RecordCodecs },
 ): Promise<void> {
-  const { id, payload = new Uint8Array() } = frameIn(record, side) ?? {};
-  const codec = id ? await codecs.load(id, `${topic}-${side}`) : `the ${side} has no schema id`;
+  const frame = await codecs.loadFrame({ ...encodedOf(record, side), topic }, side);
+  const { payload = new Uint8Array(), codec = `the ${side} has no schema id` } = frame ?? {};
   let problem = `that differs from the ${side}'s bytes`;
   try {
     if (typeof codec === "string") throw new UserError(codec);

@@ -3,6 +3,7 @@ import {
   deadLetterHeaderLengthMax,
   deadLetterPrefix,
   jobIdHeader,
+  originalTopicHeaders,
   type Recipient,
 } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
@@ -33,7 +34,7 @@ interface Convention {
 
 const conventions: readonly Convention[] = [
   {
-    topicHeader: `${deadLetterPrefix}topic`,
+    topicHeader: originalTopicHeaders.sordini,
     partitionHeader: `${deadLetterPrefix}partition`,
     readPartition: readDecimal,
     failure: {
@@ -45,7 +46,7 @@ const conventions: readonly Convention[] = [
   },
   // The dead letters that Kafka's brokers write for share groups (KIP-1191).
   {
-    topicHeader: "__dlq.errors.topic",
+    topicHeader: originalTopicHeaders.shareGroup,
     partitionHeader: "__dlq.errors.partition",
     readPartition: readDecimal,
     failure: {
@@ -57,14 +58,14 @@ const conventions: readonly Convention[] = [
   },
   // Kafka Connect, with errors.deadletterqueue.context.headers.enable (KIP-298).
   {
-    topicHeader: "__connect.errors.topic",
+    topicHeader: originalTopicHeaders.connect,
     partitionHeader: "__connect.errors.partition",
     readPartition: readDecimal,
     prefixes: ["__connect.errors."],
   },
   // Spring's DeadLetterPublishingRecoverer.
   {
-    topicHeader: "kafka_dlt-original-topic",
+    topicHeader: originalTopicHeaders.spring,
     partitionHeader: "kafka_dlt-original-partition",
     readPartition: readInt32,
     failure: {
@@ -76,7 +77,7 @@ const conventions: readonly Convention[] = [
   },
   // Spring's retry topics.
   {
-    topicHeader: "kafka_original-topic",
+    topicHeader: originalTopicHeaders.springRetry,
     partitionHeader: "kafka_original-partition",
     readPartition: readInt32,
     prefixes: ["kafka_original-", "kafka_exception-", "retry_topic-"],

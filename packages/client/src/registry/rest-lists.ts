@@ -11,13 +11,10 @@ export interface Range {
 /** Apicurio filters a page after it has applied the limit, so one page must cover everything. */
 const pageSize = 1_000_000;
 
-/** The length at which Apicurio 2, which ignores offsets, ends its list of subjects. */
+/** The length at which Apicurio 2 ends its list of subjects. */
 const truncatedLength = 1_000;
 
-/**
- * Fetches pages until one has nothing new, because a short page does not prove that the list has
- * ended. Rejects if a list of subjects may have been truncated, and cannot be continued.
- */
+/** Fetches pages until one has nothing new, because a short page need not be the last. */
 export async function fetchPages<Item>(
   fetchPage: (range: Range) => Promise<readonly Item[]>,
   range: Range = {},
@@ -29,14 +26,25 @@ export async function fetchPages<Item>(
     const page = await fetchPage({ offset, limit: Math.min(limit - size, pageSize) });
     for (const item of page) items.set(JSON.stringify(item), item);
     offset += page.length;
-    if (items.size > size) continue;
-    const hasSubjects = typeof page[0] === "string";
-    if (!hasSubjects || size !== truncatedLength || page.length !== truncatedLength) break;
-    throw new SordiniError(
-      "UNSUPPORTED_VERSION",
-      `The schema registry lists exactly ${truncatedLength} subjects and ignores offsets, so the ` +
-        "list may be incomplete. In Apicurio, raise the setting ccompat.max-subjects.",
-    );
+    if (items.size === size) break;
   }
   return [...items.values()];
+}
+
+/**
+ * Rejects if the subjects may have been truncated by Apicurio 2. It ignores both the limit and the
+ * prefix, whereas Redpanda ignores only the limit.
+ */
+export async function checkSubjectsComplete(
+  subjects: readonly string[],
+  fetchList: (query: { limit: number; subjectPrefix: string }) => Promise<readonly string[]>,
+): Promise<void> {
+  if (subjects.length !== truncatedLength) return;
+  const subjectPrefix = subjects.toSorted().at(-1) as string;
+  if ((await fetchList({ limit: 1, subjectPrefix })).length < truncatedLength) return;
+  throw new SordiniError(
+    "UNSUPPORTED_VERSION",
+    `The schema registry lists exactly ${truncatedLength} subjects and has no paging, so the ` +
+      "list may be incomplete. In Apicurio, raise the setting ccompat.max-subjects.",
+  );
 }

@@ -1,5 +1,6 @@
 import { startInParallel } from "@sordini/base";
 import {
+  type CandidateSchema,
   type CompatibilityLevel,
   type CompatibilitySetting,
   contextOf,
@@ -14,11 +15,12 @@ import {
   type SchemaDetails,
   type SchemaVersion,
   type SubjectVersion,
+  withoutContext,
 } from "@sordini/model/schemas";
 import { type ErrorCode, SordiniError } from "../errors.ts";
 import type { SchemaRegistryOptions } from "../types/schema-registry.ts";
 import { type HttpRequest, requestJson } from "./http.ts";
-import { fetchPages, type Range } from "./rest-lists.ts";
+import { checkSubjectsComplete, fetchPages, type Range } from "./rest-lists.ts";
 
 // Runs the registry's operations through Confluent's REST API. It relies only on the fields that
 // old versions and other implementations have too.
@@ -50,6 +52,9 @@ export function runOverRest<Name extends RegistryLeaderOperation>(
     if (segments.some((each) => each === "" || each === "." || each === "..")) {
       throw new SordiniError("INVALID_SUBJECT", 'A subject must not be empty, "." or ".."');
     }
+    // A URL that names a context leaves no others to choose from.
+    if (segments[0] === "contexts" && /\/contexts\/[^/]+\/?$/.test(registry.url))
+      return [] as never;
     const route = segments.flatMap((each) => (each === null ? [] : `/${encode(each)}`)).join("");
     const pairs = Object.entries(query).flatMap(([key, value]) =>
       value ? `${key}=${encode(value)}` : [],
@@ -107,6 +112,9 @@ const operations: {
   async listSubjects({ prefix = "", deleted }, send) {
     const query = { subjectPrefix: prefix, deleted };
     const subjects = await list<string>(["subjects"], query, send);
+    await checkSubjectsComplete(subjects, (probe) =>
+      send("GET", ["subjects"], { query: { deleted, ...probe } }),
+    );
     // Some registries ignore the prefix.
     return subjects.filter((subject) => subject.startsWith(prefix)).sort();
   },
@@ -165,8 +173,17 @@ async function getById(
 ): Promise<FoundSchema> {
   const get = (scope: string | undefined) =>
     send<SchemaJson>("GET", ["schemas", "ids", id], { query: { subject: scope, fetchMaxId } });
-  // A registry may refuse an id that the subject lacks, although the subject's context has it.
-  const inSubject = subject ? await nullOn("SCHEMA_NOT_FOUND", get(subject)) : null;
+  // A registry may refuse the subject, or an id that it lacks, although its context has the id.
+  const inSubject = subject ? await unlessRefused(get(subject)) : null;
+  if (subject && !subject.startsWith(":.") && inSubject?.subject !== subject) {
+    const candidates = await findCandidates(id, subject, send);
+    const [first] = candidates;
+    if (first !== undefined) {
+      const { subjects: _, ...schema } = first;
+      const maxId = inSubject?.maxId;
+      return { ...schema, ...(candidates.length > 1 && { candidates }), ...(maxId && { maxId }) };
+    }
+  }
   const json = inSubject ?? (await get(contextOf(subject ?? "")));
   const { version, maxId } = json;
   return {
@@ -175,6 +192,34 @@ async function getById(
     ...(version && json.subject === subject && { version }),
     ...(maxId && { maxId }),
   };
+}
+
+/**
+ * Returns the schemas that an id may mean for a subject without a context, or none if the registry
+ * has no contexts. As in Confluent's registry, the first context with the id in that subject wins.
+ */
+async function findCandidates(id: number, subject: string, send: Send): Promise<CandidateSchema[]> {
+  const names = (await unlessRefused(list<string>(["contexts"], {}, send))) ?? [];
+  const contexts = new Set(["", ...names.map((name) => contextOf(`:${name}:`))]);
+  if (contexts.size === 1) return [];
+  // A context counts even if it lists no uses, because the user may only lack the right to them.
+  const holders = new Map<string, string[]>();
+  for (const context of contexts) {
+    const listing = operations.listSchemaUses({ id, deleted: true, context }, send);
+    const subjects =
+      (await unlessRefused(listing))?.map((use) => withoutContext(use.subject)) ?? [];
+    const isOwn = subjects.includes(subject);
+    if (isOwn) holders.clear();
+    holders.set(context, subjects);
+    if (isOwn) break;
+  }
+  const candidates: CandidateSchema[] = [];
+  for (const [context, subjects] of holders) {
+    const query = { subject: context };
+    const json = await unlessRefused(send<SchemaJson>("GET", ["schemas", "ids", id], { query }));
+    if (json !== null) candidates.push({ ...toRegistered({ ...json, id }, context), subjects });
+  }
+  return candidates;
 }
 
 async function getByGuid(
@@ -237,6 +282,19 @@ async function nullOn<Result>(code: ErrorCode, request: Promise<Result>): Promis
     return await request;
   } catch (error) {
     if (error instanceof SordiniError && error.code === code) return null;
+    throw error;
+  }
+}
+
+/** Resolves to null if the registry, or a proxy before it, refuses the request. */
+async function unlessRefused<Result>(request: Promise<Result>): Promise<Result | null> {
+  try {
+    return await request;
+  } catch (error) {
+    // `requestJson` takes a proxy's refusal for an outage once another request has succeeded.
+    const reason =
+      error instanceof Error && error.cause instanceof SordiniError ? error.cause : error;
+    if (reason instanceof SordiniError && !reason.retriable) return null;
     throw error;
   }
 }

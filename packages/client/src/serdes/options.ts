@@ -4,7 +4,10 @@ import type { RecordSide } from "../types/serde.ts";
 
 /** The options of the serdes that use the schema registry. */
 export interface RegistryOptions {
-  /** The subject for sending, or a function that returns it. Default: `<topic>-key|value`. */
+  /**
+   * The subject for sending, or a function that returns it. Default: `<topic>-key|value`. A reader
+   * uses it only to find a registry's context, and takes the default if the function throws.
+   */
   readonly subject?: string | ((use: { topic: string; side: RecordSide }) => string) | undefined;
   /**
    * Whether to register the schema if the subject does not have it. Default: true. The producer

@@ -1,6 +1,9 @@
 // The part of the Avro, Protobuf and JSON Schema serdes that talks to the registry, and that reads
 // and writes Confluent's wire format.
+import { isDeepStrictEqual } from "node:util";
+import { originalTopicIn } from "@sordini/model";
 import {
+  type CandidateSchema,
   contextOf,
   inContext,
   type ResolvedSchema,
@@ -9,7 +12,13 @@ import {
 } from "@sordini/model/schemas";
 import { SchemaError } from "@sordini/schemas/format";
 import { allowingMisspellings } from "@sordini/schemas/spelling";
-import { readRecordFrame, resolveSchema, schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
+import {
+  describeCandidates,
+  readRecordFrame,
+  resolveSchema,
+  schemaIdHeaders,
+  writeFrame,
+} from "@sordini/schemas/wire";
 import { SerializationError, SordiniError } from "../errors.ts";
 import type {
   Decoder,
@@ -86,8 +95,7 @@ function registeredPreparation<Received>(
       return JSON.stringify([subjectOf(options, use), autoRegister, normalize, format.local]);
     },
     prepareFramer: (context) => prepareFramer(format, options, context),
-    prepareDecoder: (id, context) =>
-      prepareDecoder(format, { id, subject: subjectOf(options, context) }, context),
+    prepareDecoder: (id, context) => prepareDecoder(format, { id, options }, context),
     schemaIdOf(bytes, headers, side) {
       const { id } = frameOf(bytes, headers, side);
       return typeof id === "number" ? id : id.guid;
@@ -144,6 +152,20 @@ function subjectOf(
   return typeof subject === "function" ? subject({ topic, side }) : (subject ?? `${topic}-${side}`);
 }
 
+/** A function of the user need not know the topics that are only read. */
+function readSubjectOf(
+  options: RegistryOptions,
+  use: Pick<SerdeContext, "topic" | "side">,
+): string {
+  try {
+    const subject: unknown = subjectOf(options, use);
+    if (typeof subject === "string") return subject;
+  } catch {
+    // The default subject applies.
+  }
+  return subjectOf({}, use);
+}
+
 /** Finds or registers one schema, after the schemas that it refers to. */
 class Registration {
   readonly #registry: SerdeRegistry;
@@ -192,20 +214,69 @@ class Registration {
 
 async function prepareDecoder<Received>(
   format: RegisteredFormat<Received>,
-  { id, subject }: { readonly id: SchemaId; readonly subject: string },
+  { id, options }: { readonly id: SchemaId; readonly options: RegistryOptions },
   context: SerdeContext,
 ): Promise<Decoder<Received>> {
   const { registry, side } = context;
   try {
     const writer = await registry.getSchema(typeof id === "number" ? id : { guid: id }, {
-      subject,
+      subject: readSubjectOf(options, context),
     });
+    const { candidates } = writer;
+    if (candidates !== undefined)
+      return await prepareAmong(format, { candidates, options }, context);
     const read = format.readerOf(await resolve(writer, format.local, registry), context);
     return (bytes, headers) => read(frameOf(bytes, headers, side).payload);
   } catch (cause) {
     if (!(cause instanceof SchemaError || isNotFound(cause))) throw cause;
     throw new SerializationError(`its schema id ${id} cannot be used: ${cause.message}`, { cause });
   }
+}
+
+/**
+ * Returns a decoder for an id that several contexts have. A dead letter's original topic selects
+ * one. Any other record is refused if their schemas give it different values.
+ */
+async function prepareAmong<Received>(
+  format: RegisteredFormat<Received>,
+  { candidates, options }: { candidates: readonly CandidateSchema[]; options: RegistryOptions },
+  context: SerdeContext,
+): Promise<Decoder<Received>> {
+  const { registry, side } = context;
+  const readers = new Map<CandidateSchema, (payload: Uint8Array) => Received>();
+  for (const each of candidates) {
+    try {
+      readers.set(each, format.readerOf(await resolve(each, format.local, registry), context));
+    } catch (error) {
+      if (!(error instanceof SchemaError || isNotFound(error))) throw error;
+      readers.set(each, () => {
+        throw error;
+      });
+    }
+  }
+  return (bytes, headers) => {
+    const { payload } = frameOf(bytes, headers, side);
+    const topic = originalTopicIn(headers);
+    const subject = topic === null ? "" : readSubjectOf(options, { topic, side });
+    const own = candidates.find(({ context: prefix = "", subjects }) =>
+      subject.startsWith(":.") ? contextOf(subject) === prefix : subjects.includes(subject),
+    );
+    const values: Received[] = [];
+    const errors: unknown[] = [];
+    for (const [candidate, read] of readers) {
+      try {
+        if (own === undefined || own === candidate) values.push(read(payload));
+      } catch (error) {
+        errors.push(error);
+      }
+    }
+    if (values.length === 0) throw errors[0];
+    if (values.every((each) => isDeepStrictEqual(each, values[0]))) return values[0] as Received;
+    throw new SerializationError(
+      `its schema is unknown. ${describeCandidates(candidates)}. To choose one, begin the ` +
+        "serde's subject option with it.",
+    );
+  };
 }
 
 function resolve(

@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { RecordCodecs } from "@sordini/schemas/record-codecs";
 import { Client } from "../../src/index.ts";
 import { avro } from "../../src/serdes/avro.ts";
@@ -13,6 +13,8 @@ async function clientOf(vendor: Vendor, versions: readonly ImitatedVersion[]): P
   const { url } = await imitateRegistry(vendor, versions);
   return new Client({ bootstrap: "unused:1", schemaRegistry: { url } });
 }
+
+const originHeader = "sordini.dead-letter.topic";
 
 const subjects = (count: number): ImitatedVersion[] =>
   Array.from({ length: count }, (_, index) => {
@@ -32,7 +34,7 @@ describe("contexts", () => {
     };
     expect(await read("bills")).toEqual(decoded.bills);
     expect(await read("invoices")).toEqual(decoded.invoices);
-    expect(await read("copies")).toEqual(decoded.bills);
+    expect(await read("copies", ":.:copies-value")).toEqual(decoded.bills);
     expect(await read("copies", ":.eu:invoices-value")).toEqual(decoded.invoices);
     expect(await read("copies", ":.eu:copies-value")).toEqual(decoded.invoices);
   });
@@ -65,6 +67,87 @@ describe("contexts", () => {
     expect(await read("bills", value.subarray(5), [guidHeader])).toEqual(decoded.invoices);
   });
 
+  describe.each(["confluent", "confluent 7"] as const)(
+    "an id outside its subject in %s",
+    (vendor) => {
+      const letterOf = (origin?: string) => ({
+        size: 1,
+        getAll: (name: string) => (origin && name === originHeader ? [Buffer.from(origin)] : []),
+      });
+      async function readersOf(stored: readonly ImitatedVersion[], path = "") {
+        const { url } = await imitateRegistry(vendor, stored);
+        const client = new Client({ bootstrap: "unused:1", schemaRegistry: { url: url + path } });
+        onTestFinished(() => client.close());
+        const registry = () => client.schemaRegistry();
+        const { signal } = new AbortController();
+        const codecs = new RecordCodecs({ registry, signal, explain: String });
+        const serde = avro(invoice, { references });
+        const asTool = async (topic: string, origin?: string) => {
+          const record = { topic, key: null, value, headers: letterOf(origin) };
+          const frame = (codecs.cachedFrames(record) ?? (await codecs.loadFrames(record))).value;
+          if (typeof frame?.codec !== "object") throw new Error(frame?.codec);
+          return JSON.parse(frame.codec.toJson(frame.payload)) as unknown;
+        };
+        const asConsumer = async (name: string, origin?: string) => {
+          const headers = origin === undefined ? {} : { [originHeader]: origin };
+          return (await client.decode({ name, value: serde }, { value, headers })).value;
+        };
+        return [asTool, asConsumer] as const;
+      }
+
+      test("is read in the context of a dead letter's origin, and otherwise refused", async () => {
+        for (const read of await readersOf(versions)) {
+          expect(await read("invoices")).toEqual(decoded.invoices);
+          expect(await read("failed", "invoices")).toEqual(decoded.invoices);
+          expect(await read("failed", "bills")).toEqual(decoded.bills);
+          expect(await read("bills", "invoices")).toEqual(decoded.bills);
+          await expect(read("failed")).rejects.toThrow("contexts :.: and :.eu:");
+          await expect(read("failed", "unknown")).rejects.toThrow("contexts :.: and :.eu:");
+        }
+      });
+
+      test("is read if only one context has it, or all have the same schema", async () => {
+        const inEu = versions.slice(2);
+        const same = versions.map((each) => (each.id === 1 ? { ...each, schema: sum } : each));
+        for (const read of await readersOf([...versions.slice(0, 1), ...inEu])) {
+          expect(await read("copies")).toEqual(decoded.invoices);
+        }
+        for (const read of await readersOf(same))
+          expect(await read("copies")).toEqual(decoded.bills);
+      });
+
+      test("is read by a serde for which the other contexts' schemas make no sense", async () => {
+        const stored = versions.with(1, { subject: "x", version: 1, id: 2, schema: '"string"' });
+        const [, asConsumer] = await readersOf(stored);
+        expect(await asConsumer("copies")).toEqual(decoded.invoices);
+      });
+
+      test("is read in the context that the URL names", async () => {
+        for (const read of await readersOf(versions, "/contexts/:.:")) {
+          expect(await read("copies")).toEqual(decoded.bills);
+        }
+        for (const read of await readersOf(versions, "/contexts/:.eu:")) {
+          expect(await read("copies")).toEqual(decoded.invoices);
+        }
+      });
+    },
+  );
+
+  test("a consumer needs no subject for a topic, and no right to it", async () => {
+    const { url } = await imitateRegistry("confluent", versions.slice(0, 2), (target) => {
+      if (target.startsWith("/contexts")) return 404;
+      return target.includes("subject=") ? 403 : undefined;
+    });
+    await using client = new Client({ bootstrap: "unused:1", schemaRegistry: { url } });
+    const unknown = () => {
+      throw new Error("This topic has no subject");
+    };
+    for (const subject of [undefined, unknown, () => undefined as never, () => null as never]) {
+      const topic = { name: "failed", value: avro(invoice, { references, subject }) };
+      expect((await client.decode(topic, { value })).value).toEqual(decoded.bills);
+    }
+  });
+
   test("referrers are listed in the context of the referenced subject", async () => {
     await using client = await clientOf("confluent", versions);
     expect(await client.schemaRegistry().listReferrers(":.eu:sum", 1)).toEqual([
@@ -87,6 +170,11 @@ describe("lists", () => {
     if (vendor === "redpanda") return;
     expect(await registry.listSchemas()).toHaveLength(2_200);
     expect(await registry.listSchemas({ offset: 100, limit: 1_500 })).toHaveLength(1_500);
+  });
+
+  test("may have exactly 1,000 subjects in Redpanda, which ignores offsets", async () => {
+    await using client = await clientOf("redpanda", subjects(1_000));
+    expect(await client.schemaRegistry().listSubjects()).toHaveLength(1_000);
   });
 
   test("fail if a registry ends them at 1,000 entries and has no paging", async () => {

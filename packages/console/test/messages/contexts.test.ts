@@ -9,11 +9,17 @@ test("one id is decoded in the registry context of each topic and side", async (
   await using client = new Client({ bootstrap: "unused:1", schemaRegistry: { url } });
   const worker = createMessagesWorker();
   onTestFinished(() => worker.close());
-  const read = async (topic: string) => {
+  const read = async (topic: string, origin?: string) => {
     const inspection = new Inspection(worker, client, topic);
-    const [content] = await inspection.decode([{ key: value, value, headers: [] }]);
-    return [content?.key, content?.value].map((field) => JSON.parse(field?.text ?? "") as unknown);
+    const headers = origin ? [["sordini.dead-letter.topic", Buffer.from(origin)] as const] : [];
+    const [content] = await inspection.decode([{ key: value, value, headers }]);
+    return [content?.key, content?.value].map(
+      (field) => field?.problem ?? (JSON.parse(field?.text ?? "") as unknown),
+    );
   };
-  expect(await read("bills")).toEqual([decoded.bills, decoded.bills]);
-  expect(await read("invoices")).toEqual([decoded.bills, decoded.invoices]);
+  const refused: unknown = expect.stringContaining("contexts :.: and :.eu:");
+  expect(await read("bills")).toEqual([refused, decoded.bills]);
+  expect(await read("invoices")).toEqual([refused, decoded.invoices]);
+  expect(await read("failed")).toEqual([refused, refused]);
+  expect(await read("failed", "invoices")).toEqual([refused, decoded.invoices]);
 });

@@ -63,12 +63,12 @@ export class SchemaColumns {
   /** Fetches the other versions of a schema. Rejects if the registry fails or denies that. */
   async load(side: RecordSide, frame: Framed | null): Promise<void> {
     if (this.has(side, frame)) return;
-    const { id: given, codec } = frame as Framed & { codec: SchemaCodec };
+    const { id: given, codec, subject: asked } = frame as Framed & { codec: SchemaCodec };
     const { client, topic, signal } = this.#options;
     const registry = client.schemaRegistry();
     const usual = `${topic}-${side}`;
     const key = typeof given === "number" ? given : { guid: given };
-    const { id, context = "" } = await registry.getSchema(key, { subject: usual, signal });
+    const { id, context = "" } = await registry.getSchema(key, { subject: asked, signal });
     const uses = await registry.listUses(id, { deleted: true, context, signal });
     const subjects = uses.map((each) => each.subject).sort();
     const isUsual = subjects.includes(context + usual);

@@ -6,6 +6,11 @@ export function contextOf(subject: string): string {
   return /^:\.[^:]+:/.exec(subject)?.[0] ?? "";
 }
 
+/** Returns a subject without the prefix of its context. */
+export function withoutContext(subject: string): string {
+  return subject.replace(/^:\.[^:]*:/, "");
+}
+
 /** Returns the subject that a reference means in a schema of this context. */
 export function inContext(subject: string, context = ""): string {
   return subject.startsWith(":.") ? subject : context + subject;

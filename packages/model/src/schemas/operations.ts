@@ -107,6 +107,17 @@ export interface FoundSchema extends RegisteredSchema {
   readonly version?: number;
   /** @internal The highest id that the registry has assigned. */
   readonly maxId?: number;
+  /**
+   * @internal What the id means in each context of another vendor's registry, if several have it
+   * and none has it in the requested subject. The result itself is the first of them.
+   */
+  readonly candidates?: readonly CandidateSchema[];
+}
+
+/** @internal */
+export interface CandidateSchema extends RegisteredSchema {
+  /** The subjects that have the schema, without the prefix of their context. */
+  readonly subjects: readonly string[];
 }
 
 export interface SubjectRequest {

@@ -132,9 +132,10 @@ export const messagesEndpoints = {
     (input, call) => inspectionOf(call, input.topic).sample({ ...input, key: input.schemaId }),
   ),
 
-  "messages.editable": query(editSource, async (source, call) =>
-    inspectionOf(call, source.topic).editable(await readOriginal(call, source)),
-  ),
+  "messages.editable": query(editSource, async (source, call) => {
+    const { original, schemaTopic } = await readOriginal(call, source);
+    return inspectionOf(call, schemaTopic).editable(original);
+  }),
 
   /** Checks a draft, and returns the input with which `sordini produce` sends the same bytes. */
   "messages.encode": query(edit, async (input, call) => {
@@ -204,13 +205,15 @@ export const messagesEndpoints = {
 /** Returns the record that an edit starts from. Of a dead letter, that is the failed record. */
 async function readOriginal(call: CallContext, source: v.InferOutput<typeof editSource>) {
   const { record } = await readRecord(contextOf(call), { ...source, ...exactBytes });
-  return source.isDeadLetter ? parseDeadLetter(record, source).original : record;
+  if (!source.isDeadLetter) return { original: record, schemaTopic: source.topic };
+  const { original, destination: origin } = parseDeadLetter(record, source);
+  return { original, schemaTopic: origin?.topic ?? source.topic };
 }
 
 async function encodeEdit(call: CallContext, input: v.InferOutput<typeof edit>) {
-  const { source } = input;
-  const inspection = inspectionOf(call, source?.topic ?? input.topic);
-  return inspection.encode(input.draft, source && (await readOriginal(call, source)));
+  const source = input.source && (await readOriginal(call, input.source));
+  const inspection = inspectionOf(call, source?.schemaTopic ?? input.topic);
+  return inspection.encode(input.draft, source?.original);
 }
 
 const sharedWorker: SharedResource<ReturnType<typeof createMessagesWorker>> = {

@@ -5,7 +5,7 @@ import type { AppReport, PublishedApp } from "@sordini/streams/tools";
 import { EndpointError } from "../failures.ts";
 import { schemaLookupMs, schemaLookupsMax, schemasLengthMax, workerDeadlineMs } from "./limits.ts";
 import type { RawRecord, RecordContent, Rendering } from "./model.ts";
-import type { SchemaKey, SchemaLookup, SchemaUse } from "./worker/codecs.ts";
+import { lookupKeyOf, type SchemaKey, type SchemaLookup, type SchemaUse } from "./worker/codecs.ts";
 import type { Edit, Editable, Edited } from "./worker/edit.ts";
 import type { Examined, ExamineRequest } from "./worker/examine.ts";
 import type { MessagesFunctions } from "./worker/messages-worker.ts";
@@ -49,7 +49,13 @@ export class Inspection {
 
   /** Why some of the records so far could not be decoded, or null if every schema was found. */
   get schemaProblem(): string | null {
-    for (const lookup of this.#lookups) if ("problem" in lookup) return lookup.problem;
+    for (const lookups of Object.values(this.#schemas)) {
+      for (const [key, lookup] of lookups) {
+        // The lookups for the origins of dead letters take the place of the one that has failed.
+        const isReplaced = () => lookups.keys().some((each) => `${each}`.startsWith(`${key} `));
+        if ("problem" in lookup && !isReplaced()) return lookup.problem;
+      }
+    }
     return this.#hasSkippedSchemas ? `They name more than ${schemaLookupsMax} schemas.` : null;
   }
 
@@ -148,14 +154,16 @@ export class Inspection {
   /** The lookups share one deadline, so that an unavailable registry delays the page only once. */
   async #lookUpAll(uses: readonly SchemaUse[]): Promise<void> {
     const signal = AbortSignal.timeout(schemaLookupMs);
-    for (const use of uses) this.#schemas[use.side].set(use.key, await this.#lookUp(use, signal));
+    for (const use of uses)
+      this.#schemas[use.side].set(lookupKeyOf(use), await this.#lookUp(use, signal));
   }
 
-  async #lookUp({ key, side }: SchemaUse, signal: AbortSignal): Promise<SchemaLookup> {
+  async #lookUp({ key, side, origin }: SchemaUse, signal: AbortSignal): Promise<SchemaLookup> {
+    const topic = origin ?? this.#topic;
     const registry = this.#client.schemaRegistry();
     try {
       const found = await registry.getSchema(typeof key === "number" ? key : { guid: key }, {
-        subject: this.#topic === null ? undefined : `${this.#topic}-${side}`,
+        subject: topic === null ? undefined : `${topic}-${side}`,
         signal,
       });
       this.#charge(found.schema);

@@ -9,6 +9,13 @@ export type SchemaKey = number | string;
 export interface SchemaUse {
   readonly side: Side;
   readonly key: SchemaKey;
+  /** A dead letter's original topic, if that is to select the context. */
+  readonly origin?: string | undefined;
+}
+
+/** Returns the key of a schema in the `SchemaLookups` of its side. */
+export function lookupKeyOf({ key, origin }: SchemaUse): SchemaKey {
+  return origin === undefined ? key : `${key} ${origin}`;
 }
 
 export interface KnownSchema {
@@ -60,13 +67,24 @@ export class Codecs {
     this.#formats = formats;
   }
 
-  /** Returns the codec, or an error that says why there is none. */
-  find(key: SchemaKey, side: Side): FoundCodec | Error {
+  /**
+   * Returns the codec, or an error that says why there is none. If the record's own topic gives the
+   * id no schema, the original topic that `originOf` returns may do so.
+   */
+  find(key: SchemaKey, side: Side, originOf?: () => string | null): FoundCodec | Error {
+    const found = this.#find({ side, key });
+    const origin = found instanceof Error && found !== notLookedUp ? originOf?.() : null;
+    return origin ? this.#find({ side, key, origin }) : found;
+  }
+
+  #find(use: SchemaUse): FoundCodec | Error {
+    const { side } = use;
+    const key = lookupKeyOf(use);
     const known = this.#found[side].get(key);
     if (known !== undefined) return known;
     const lookup = this.#lookups[side].get(key);
     let found: FoundCodec | Error = notLookedUp;
-    if (lookup === undefined) this.missing.push({ side, key });
+    if (lookup === undefined) this.missing.push(use);
     else found = "problem" in lookup ? new Error(lookup.problem) : this.#compile(lookup);
     this.#found[side].set(key, found);
     return found;

@@ -17,6 +17,8 @@ export interface DecodeOptions extends GuessOptions {
   readonly codecs: Pick<Codecs, "find">;
   /** The value of the header that names this side's schema, if there is one. */
   readonly schemaHeader?: Uint8Array | null | undefined;
+  /** Returns the record's original topic, if it is a dead letter. */
+  readonly originOf?: () => string | null;
 }
 
 type Decoded = Omit<Field, "isTruncated" | "sizeBytes">;
@@ -88,11 +90,11 @@ function asTooLarge(bytes: Buffer, options: GuessOptions): Decoded {
 
 function bySchema(
   bytes: Buffer,
-  { side, codecs, schemaHeader }: DecodeOptions,
+  { side, codecs, schemaHeader, originOf }: DecodeOptions,
 ): Decoded | Error | null {
   const frame = guessRecordFrame(bytes, schemaHeader);
   if (frame === null) return null;
-  const found = codecs.find(frame.id, side);
+  const found = codecs.find(frame.id, side, originOf);
   if (found instanceof Error) return found;
   try {
     const text = found.codec.toJson(frame.payload);

@@ -1,9 +1,10 @@
 import { isTooLargeToParse } from "@sordini/base";
+import { originalTopicIn } from "@sordini/model";
 import type { HeaderView, RecordView } from "@sordini/records";
-import { type Frame, guessRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
+import { guessRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
 import type { Part, SearchedRecord } from "@sordini/search";
 import type { Decoders, Field, Side } from "../model.ts";
-import type { Codecs, SchemaKey } from "./codecs.ts";
+import type { Codecs, FoundCodec } from "./codecs.ts";
 import { decode } from "./decode.ts";
 
 interface RecordSource {
@@ -53,7 +54,8 @@ export class InspectedRecord implements SearchedRecord {
     if (bytes === null) return null;
     const { decoders, codecs } = this.#source;
     const schemaHeader = this.#schemaHeader(side);
-    const field = decode(bytes, { side, decoder: decoders[side], codecs, schemaHeader, lengthMax });
+    const options = { side, codecs, schemaHeader, lengthMax, originOf: () => this.#origin() };
+    const field = decode(bytes, { ...options, decoder: decoders[side] });
     return guessRecordFrame(bytes, schemaHeader) ? { ...field, hasSchemaId: true } : field;
   }
 
@@ -63,7 +65,14 @@ export class InspectedRecord implements SearchedRecord {
     const { decoders, codecs } = this.#source;
     const decoder = side === "key" ? decoders.key : decoders.value;
     if (decoder === "auto" && !isTooLargeToParse(bytes.length)) {
-      return partBySchema(guessRecordFrame(bytes, this.#schemaHeader(side)), side, codecs);
+      const frame = guessRecordFrame(bytes, this.#schemaHeader(side));
+      return (
+        frame &&
+        partBySchema(
+          frame.payload,
+          codecs.find(frame.id, side, () => this.#origin()),
+        )
+      );
     }
     const { format, text, messageName } = this.field(side) as Field;
     if (format === "hex") return { format: "binary", text };
@@ -74,6 +83,12 @@ export class InspectedRecord implements SearchedRecord {
     };
   }
 
+  #origin(): string | null {
+    return originalTopicIn({
+      getAll: (name) => this.headers.filter(({ key }) => key === name).map(({ value }) => value),
+    });
+  }
+
   #schemaHeader(side: Side): Uint8Array | null | undefined {
     if (this.headers.length === 0) return undefined;
     return this.headers.findLast(({ key }) => key === schemaIdHeaders[side])?.value;
@@ -81,13 +96,11 @@ export class InspectedRecord implements SearchedRecord {
 }
 
 /** Returns null if no schema decodes the bytes, which `decode` then shows in a guessed format. */
-function partBySchema(frame: Frame<SchemaKey> | null, side: Side, codecs: Codecs): Part | null {
-  if (frame === null) return null;
-  const found = codecs.find(frame.id, side);
+function partBySchema(payload: Uint8Array, found: FoundCodec | Error): Part | null {
   if (found instanceof Error) return null;
   try {
-    const text = found.codec.toJson(frame.payload);
-    return { format: "json", text, messageName: found.codec.messageTypes?.nameOf(frame.payload) };
+    const text = found.codec.toJson(payload);
+    return { format: "json", text, messageName: found.codec.messageTypes?.nameOf(payload) };
   } catch {
     return null;
   }
