@@ -27,6 +27,8 @@ export const inFlightBytesMax = 4 * inFlightPauseBytes;
 export const decodedBytesMax = 256 << 20;
 /** Once those fill their budget, writes and small requests may take this much more. */
 export const decodedReserveBytes = 64 << 20;
+/** Small requests that may wait, such as fetches, take this much more instead. */
+export const waitingReserveBytes = 32 << 20;
 /** A request of this size is small. It fits a heartbeat, or a commit for a hundred partitions. */
 export const smallRequestBytesMax = 4 << 10;
 /** A response up to this size is written at once. It fits the usual fetch of one partition. */

@@ -63,6 +63,7 @@ export function createRequestBudgets(): RequestBudgets {
     inFlight,
     decoded: byPrincipal(limits.decodedBytesMax),
     decodedReserve: byPrincipal(limits.decodedReserveBytes),
+    waitingReserve: byPrincipal(limits.waitingReserveBytes),
   };
 }
 

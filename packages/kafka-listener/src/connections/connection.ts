@@ -11,7 +11,7 @@ import type { ConnectionAdmission } from "@sordini/security";
 import { restoreRecords } from "@sordini/wire";
 import { inFlightPauseBytes, requestOverheadBytes, requestsPerConnectionMax } from "../limits.ts";
 import { ClosingError } from "./closing-error.ts";
-import { FrameReader } from "./frames.ts";
+import { apiKeyOf, FrameReader } from "./frames.ts";
 
 /** The part of a Duplex stream that a connection uses. Input arrives through `receive`. */
 export interface Transport {
@@ -458,6 +458,6 @@ function ignore(): void {
  * connection's limit. Its charge still pauses the connection, and bounds how many are in flight.
  */
 function chargeOf(frame: Uint8Array): number {
-  const apiKey = 256 * (frame[0] ?? 0) + (frame[1] ?? 0);
+  const apiKey = apiKeyOf(frame);
   return apiKey === restoreRecords.key ? Math.min(frame.length, inFlightPauseBytes) : frame.length;
 }

@@ -99,6 +99,11 @@ export class FrameReader {
   }
 }
 
+/** Returns the API key of a frame, which may be malformed. */
+export function apiKeyOf(frame: Uint8Array): number {
+  return 256 * (frame[0] ?? 0) + (frame[1] ?? 0);
+}
+
 /** Whether the frame, which may be malformed, has the API key of Produce. */
 export function isProduce(frame: Uint8Array): boolean {
   return frame[0] === 0 && frame[1] === apis.produce.key;

@@ -1,8 +1,8 @@
 import { bounded, type Budget, MalformedError } from "@sordini/base";
 import { type ListenerSupport, Throttle } from "@sordini/broker";
-import { openRequest } from "@sordini/wire";
+import { apis, openRequest } from "@sordini/wire";
 import { smallRequestBytesMax } from "../limits.ts";
-import { isProduce } from "./frames.ts";
+import { apiKeyOf, isProduce } from "./frames.ts";
 import type { ConnectionLogin } from "./login.ts";
 
 type Broker = Pick<ListenerSupport, "canAccept" | "onceAccepting" | "throttleIfInDebt">;
@@ -15,7 +15,14 @@ export interface DecodedBudgets {
    * that wait would otherwise stop all clients of their principal, and without logins every client.
    */
   readonly decodedReserve: Budget;
+  /** Serves instead the small requests that may wait, so that many of them cannot stop writes. */
+  readonly waitingReserve: Budget;
 }
+
+/** The requests that wait for as long as the clients choose. */
+const waitingApiKeys = new Set(
+  [apis.fetch, apis.shareFetch, apis.joinGroup, apis.syncGroup].map(({ key }) => key),
+);
 
 /**
  * Decides whether a connection may start another request. It must wait while the broker holds too
@@ -28,12 +35,15 @@ export class RequestGate {
   readonly #login: ConnectionLogin;
   readonly #budgets: DecodedBudgets;
   #hasProduced = false;
+  /** The budget that has admitted the latest request. */
+  #admittedBy: Budget;
   /** The full budgets that made the last `canAccept` refuse. Capacity in one of them suffices. */
   #fullBudgets: readonly Budget[] | null = null;
   #cancelWaits: readonly (() => void)[] = [];
 
   constructor(broker: Broker, login: ConnectionLogin, budgets: DecodedBudgets) {
     this.#budgets = budgets;
+    this.#admittedBy = budgets.decoded;
     this.#broker = broker;
     this.#login = login;
   }
@@ -44,11 +54,16 @@ export class RequestGate {
     const { caller, hasLoggedIn } = this.#login;
     this.#fullBudgets = null;
     if (this.throttle.isActive || !this.#broker.canAccept(caller)) return false;
-    const { decoded, decodedReserve } = this.#budgets;
-    if (next === null || !hasLoggedIn || decoded.hasCapacity(caller.principal)) return true;
-    const mayUseReserve = next.length <= smallRequestBytesMax || isProduce(next);
-    if (mayUseReserve && decodedReserve.hasCapacity(caller.principal)) return true;
-    this.#fullBudgets = mayUseReserve ? [decoded, decodedReserve] : [decoded];
+    if (next === null || !hasLoggedIn) return true;
+    const { decoded } = this.#budgets;
+    this.#admittedBy = decoded;
+    if (decoded.hasCapacity(caller.principal)) return true;
+    const reserve = this.#reserveFor(next);
+    if (reserve?.hasCapacity(caller.principal) === true) {
+      this.#admittedBy = reserve;
+      return true;
+    }
+    this.#fullBudgets = reserve === null ? [decoded] : [decoded, reserve];
     return false;
   }
 
@@ -74,8 +89,7 @@ export class RequestGate {
   charge(bytes: number, work: Promise<unknown>): void {
     if (!this.#login.hasLoggedIn) return;
     const { principal } = this.#login.caller;
-    const { decoded, decodedReserve } = this.#budgets;
-    const budget = decoded.hasCapacity(principal) ? decoded : decodedReserve;
+    const budget = this.#admittedBy;
     const release = (): void => budget.release(principal, bytes);
     budget.acquire(principal, bytes);
     work.then(release, release);
@@ -85,6 +99,13 @@ export class RequestGate {
   close(): void {
     this.throttle.close();
     this.#stopWaiting();
+  }
+
+  #reserveFor(frame: Uint8Array): Budget | null {
+    const { decodedReserve, waitingReserve } = this.#budgets;
+    if (isProduce(frame)) return decodedReserve;
+    if (frame.length > smallRequestBytesMax) return null;
+    return waitingApiKeys.has(apiKeyOf(frame)) ? waitingReserve : decodedReserve;
   }
 
   #stopWaiting(): void {

@@ -73,14 +73,15 @@ describe("when a user's decoded requests fill its budget", () => {
 
   function fullBudget() {
     const budget = () => new Budget({ total: 100, principalOf: (principal) => principal });
-    const budgets = { decoded: budget(), decodedReserve: budget() };
+    const budgets = { decoded: budget(), decodedReserve: budget(), waitingReserve: budget() };
     const login = { hasLoggedIn: true, caller: { principal: "User:a" } } as ConnectionLogin;
     const broker = { canAccept: () => true, onceAccepting: vi.fn(), throttleIfInDebt: vi.fn() };
     const connect = () => new RequestGate(broker, login, budgets);
     /** Starts a request on a connection that then closes, and returns a function that fails it. */
-    const abandonRequest = () => {
+    const abandonRequest = (next = small) => {
       const { promise, reject } = Promise.withResolvers<void>();
       const sender = connect();
+      expect(sender.canAccept(next)).toBe(true);
       sender.charge(80, promise);
       sender.close();
       return async () => {
@@ -111,6 +112,17 @@ describe("when a user's decoded requests fill its budget", () => {
     abandonRequest();
     expect(starts()).toEqual([false, false, false]);
   });
+
+  test.each([apis.fetch, apis.shareFetch, apis.joinGroup, apis.syncGroup])(
+    "small $name requests, which may wait, cannot fill the reserve of writes",
+    ({ key }) => {
+      const { connect, abandonRequest } = fullBudget();
+      const waiting = Uint8Array.of(0, key);
+      abandonRequest(waiting);
+      const starts = [frame, small, waiting].map((next) => connect().canAccept(next));
+      expect(starts).toEqual([true, true, false]);
+    },
+  );
 
   test.each([[[0, 1]], [[1, 0]]])(
     "either release wakes a small request once (%j)",
