@@ -24,6 +24,8 @@ import { chooseBackup } from "../src/restore/choose.ts";
 import { startReconciled } from "./reconciled-cluster.ts";
 
 const dayMs = 86_400_000;
+/** Each pass of the reconciler lists all backups. */
+const onePass = { collectGraceMs: dayMs };
 const base = nextGenerationOf(null, []) - 1;
 const generationOf = (generation: number) => ({ generation, storeId: "s", token: `${generation}` });
 const stateAt = (generation: number) =>
@@ -85,7 +87,7 @@ describe("generations", () => {
 
 describe("backups", () => {
   test("neither a backup nor a restore passes the markers of expired ones", async () => {
-    const { cluster, store, time, ports, backUp, ids } = await startReconciled();
+    const { cluster, store, time, ports, backUp, ids } = await startReconciled(onePass);
     const { clusterId } = cluster;
     const first = await backUp("a=1");
     for (let count = 1; count <= 2500; count++) {
@@ -116,13 +118,52 @@ describe("backups", () => {
     expect(await listClusterIds(ports)).toEqual(["c"]);
   });
 
-  test("one from before the note is found by its id, and a new one sorts after it", async () => {
-    const { ports, backUp, ids } = await startReconciled();
+  test("the oldest one is noted soon after a start, before any may expire", async () => {
+    const { cluster, store, time, ports, restart, backUp } = await startReconciled({
+      ownershipCheckMs: 60_000,
+    });
+    const { createdAtMs } = await backUp("a=1");
+    await restart(1, store);
+    await time.advance(3000);
+    expect(await getOldestBackupMs(ports, cluster.clusterId)).toBe(createdAtMs);
+  });
+
+  test("one from before the note is found by its id, even if it is the only one", async () => {
+    const { ports, backUp } = await startReconciled();
     const early = await backUp("a=1");
     await noteOldestBackup(ports, { ...early, createdAtMs: early.createdAtMs + 3 * dayMs });
-    const later = await backUp();
-    expect(await ids()).toEqual([later.id]);
     expect(await chooseBackup(ports, { backupId: early.id })).toMatchObject({ id: early.id });
+  });
+
+  test("a recovered one keeps its objects, and is listed again", async () => {
+    const { ports, backUp, trim, settle, errorsOf, ids } = await startReconciled();
+    const recovered = await backUp("a=1");
+    await trim();
+    const later = await backUp("a=2");
+    await noteOldestBackup(ports, { ...later, createdAtMs: later.createdAtMs + 3 * dayMs });
+    await settle();
+    expect(await errorsOf(recovered)).toEqual([]);
+    expect(await ids()).toEqual([recovered.id, later.id]);
+  });
+
+  test("a note from a clock that was ahead neither hides nor postdates a new one", async () => {
+    const { cluster, ports, time, backUp, ids } = await startReconciled(onePass);
+    const { clusterId } = cluster;
+    await time.advance(1000);
+    const createdAtMs = time.wallMs() + 3650 * dayMs;
+    await noteOldestBackup(ports, { clusterId, createdAtMs });
+    const backup = await backUp("a=1");
+    expect(backup.createdAtMs).toBeLessThanOrEqual(time.wallMs());
+    expect(await ids()).toEqual([backup.id]);
+  });
+
+  test("one from a clock that was ahead is not noted once the clock is right", async () => {
+    const { cluster, store, ports, time } = await startReconciled();
+    const { clusterId } = cluster;
+    const id = `${time.wallMs() + 3650 * dayMs}-00000000`;
+    store.objects.set(backupNamesOf({ clusterId, id }).document, new Uint8Array());
+    await time.advance(3000);
+    expect(await getOldestBackupMs(ports, clusterId)).toBe(0);
   });
 });
 

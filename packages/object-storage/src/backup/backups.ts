@@ -4,10 +4,10 @@ import type { BackupSummary } from "@sordini/model";
 import {
   type BackupGap,
   backupNamesOf,
-  getOldestBackupMs,
   listBackups,
   newBackupId,
   putDocument,
+  revealBackup,
   summaryOf,
 } from "../format/index.ts";
 import { findKnownLosses } from "../collect/backup-losses.ts";
@@ -134,14 +134,13 @@ export class Backups {
     const { view, clock, remote, limits, rng, log } = context;
     const { clusterId } = view;
     await remote.ownership.advance();
-    const oldestMs = await getOldestBackupMs(context, clusterId);
     const { storeId, validFrom, backupAtMs } = view.image.remote.state ?? {};
     const isSameStore = (state: StoreState | null) =>
       state?.storeId === storeId && state?.validFrom === validFrom;
     const startMs = clock.monotonicMs();
     // Ids keep their order even if this broker's clock is wrong.
     const nowMs = Math.floor(clock.confirmedTime()?.earliestMs ?? clock.wallMs());
-    const createdAtMs = Math.max(nowMs, (backupAtMs ?? 0) + 1, oldestMs + 1);
+    const createdAtMs = Math.max(nowMs, (backupAtMs ?? 0) + 1);
     const captured = {
       ...(await capture({ ...context, onlyTopics }, this.#outages)),
       isPartial: onlyTopics && true,
@@ -156,6 +155,7 @@ export class Backups {
       throw new BackupError("The object store or its owner has changed during the backup");
     }
     await putDocument(context, names.document, backup);
+    await revealBackup(context, backup);
     const isLate = clock.monotonicMs() - startMs > limits.collectGraceMs / 2;
     if (isLate || view.image.remote.storeId !== storeId) {
       throw new BackupError("The backup took so long that its objects may have been deleted");

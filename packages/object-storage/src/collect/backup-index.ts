@@ -71,7 +71,8 @@ export class BackupIndex {
    * that a loss begins, so that a restart forgets none.
    */
   async refresh(report: LossReport): Promise<BackupEntry[]> {
-    const listed = await listBackupEntries(this.#ports, this.#clusterId);
+    // This trusts no note, because a backup that it missed would lose its objects.
+    const listed = await listBackupEntries(this.#ports, this.#clusterId, { fromMs: 0 });
     const present = listed.filter(({ hasDocument }) => hasDocument);
     this.releaseDocuments();
     this.#usableIds = new Set(present.map(({ id }) => id));

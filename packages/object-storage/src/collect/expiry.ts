@@ -39,7 +39,9 @@ export class BackupExpiry {
 
   /** The pause before the next run. */
   get pauseMs(): Millis {
-    const { limits } = this.#context;
+    const { limits, ownership } = this.#context;
+    // Until a run has noted the oldest backup, every listing may be slow.
+    if (!ownership.isVerified) return limits.retryMs;
     const pauseMs = Math.min(pauseMsMax, limits.collectIntervalMs, this.#seen.retentionMs / 2);
     return Math.max(limits.retryMs, Math.ceil(pauseMs));
   }
@@ -49,12 +51,13 @@ export class BackupExpiry {
     const { ownership, store, view, clock, limits } = this.#context;
     // Every broker follows the retention, so that a failover does not start the delay again.
     const { retentionMs } = this.#readRetention();
+    if (!ownership.isResponsible) return;
+    const { candidates, oldest } = await this.#findCandidates();
     // A deletion takes ownership of the store, which a clone must not do before its running
     // original.
     const readyAtMs = this.#startedAtMs + Math.min(retentionMs, 2 * limits.ownershipCheckMs);
-    if (!ownership.isResponsible || clock.monotonicMs() < readyAtMs) return;
-    const { candidates, oldest } = await this.#findCandidates();
-    const expired = candidates.filter((each) => this.#hasExpired(each, false));
+    const isReady = clock.monotonicMs() >= readyAtMs;
+    const expired = candidates.filter((each) => isReady && this.#hasExpired(each, false));
     // The check also brings the metadata up to date, in which the retention may have been raised.
     while (expired.length > 0 && (await ownership.mayDelete())) {
       const pinned = new Set<string>();
@@ -74,8 +77,9 @@ export class BackupExpiry {
         await store.delete(document, callOptionsFor());
       }
     }
-    if (oldest !== undefined && ownership.isResponsible)
-      await noteOldestBackup(this.#context, oldest);
+    // A note of a future time would hide the backups that are created until then.
+    if (oldest === undefined || oldest.createdAtMs > this.#nowMs) return;
+    if (ownership.isResponsible) await noteOldestBackup(this.#context, oldest);
   }
 
   get #nowMs(): Millis {

@@ -17,6 +17,7 @@ import {
   type ObjectStore,
   partitionPrefixOf,
   putLossReport,
+  revealBackup,
   scanOptions,
   topicsPrefixOf,
   withRetries,
@@ -112,6 +113,9 @@ export class Pass {
   async #run(): Promise<PassResult | null> {
     const { memory, isCurrent } = this.#options;
     const entries = await memory.index.refresh(this.#earlierReport);
+    if (entries[0] !== undefined) {
+      await revealBackup(this.#context, entries[0]).catch((error: unknown) => this.#onError(error));
+    }
     for (const { id } of memory.index.unreadable) {
       const problem = `The document of backup ${id} is corrupt`;
       this.#report.backups.push({ topicId: "", partition: 0, problem, firstId: id, lastId: id });

@@ -2,15 +2,20 @@
 
 import type { Millis, Uuid } from "@sordini/base";
 import type { ReadPorts, WritePorts } from "./documents.ts";
-import { getListingStart, putListingStart } from "./listing-starts.ts";
+import { deleteListingStarts, getListingStart, putListingStart } from "./listing-starts.ts";
 import { backupsPrefixOf } from "./names.ts";
 import { listAll, type ListedObject, scanOptions } from "./object-store.ts";
 
 export interface BackupListOptions {
-  /** Skips the backups that were created earlier. The default skips only expired ones. */
+  /** Skips the backups that were created earlier. The default trusts the note. */
   readonly fromMs?: Millis | undefined;
   /** The most objects in a page, for a caller that reads only the first ones. */
   readonly limit?: number;
+}
+
+interface DatedBackup {
+  readonly clusterId: Uuid;
+  readonly createdAtMs: Millis;
 }
 
 /**
@@ -28,7 +33,15 @@ export async function* listBackupObjects(
   const prefix = backupsPrefixOf(clusterId);
   const startMs = fromMs ?? (await getOldestBackupMs(ports, clusterId)) - noteIntervalMs;
   const after = startMs > 0 ? prefix + backupTimeOf(startMs) : "";
-  yield* listAll(ports.store, prefix, { ...scanOptions, ...options, after });
+  let isEmpty = true;
+  for await (const object of listAll(ports.store, prefix, { ...scanOptions, ...options, after })) {
+    isEmpty = false;
+    yield object;
+  }
+  // The newest backup never expires, so the store has lost it, and may have recovered earlier ones.
+  if (isEmpty && after !== "" && fromMs === undefined) {
+    yield* listBackupObjects(ports, clusterId, { ...options, fromMs: 0 });
+  }
 }
 
 /** Returns the beginning of the id of a backup from this time. */
@@ -36,10 +49,7 @@ export function backupTimeOf(createdAtMs: Millis): string {
   return String(createdAtMs).padStart(13, "0");
 }
 
-/**
- * Returns the noted time of the oldest backup, or 0 without a note. No backup may be created with
- * an earlier time, since listings would miss it. Rejects with an ObjectStoreError.
- */
+/** Returns the noted time of the oldest backup, or 0. Rejects with an ObjectStoreError. */
 export function getOldestBackupMs(ports: ReadPorts, clusterId: Uuid): Promise<Millis> {
   return getListingStart(ports, { clusterId, directory: "backups" });
 }
@@ -47,8 +57,20 @@ export function getOldestBackupMs(ports: ReadPorts, clusterId: Uuid): Promise<Mi
 /** Notes the time of the oldest backup, if that is due. Rejects with an ObjectStoreError. */
 export async function noteOldestBackup(
   ports: WritePorts,
-  { clusterId, createdAtMs }: { readonly clusterId: Uuid; readonly createdAtMs: Millis },
+  { clusterId, createdAtMs }: DatedBackup,
 ): Promise<void> {
   if (createdAtMs < (await getOldestBackupMs(ports, clusterId)) + noteIntervalMs) return;
   await putListingStart(ports, { clusterId, directory: "backups" }, createdAtMs);
+}
+
+/**
+ * Deletes the notes that hide a backup from listings. They exist if an expired backup has been
+ * recovered, or if a clock was wrong. Rejects with an ObjectStoreError.
+ */
+export function revealBackup(
+  ports: WritePorts,
+  { clusterId, createdAtMs }: DatedBackup,
+): Promise<void> {
+  const notes = { clusterId, directory: "backups" } as const;
+  return deleteListingStarts(ports, notes, createdAtMs + noteIntervalMs);
 }
