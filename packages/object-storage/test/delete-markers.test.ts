@@ -1,7 +1,7 @@
 import { crc32c } from "@sordini/base";
 import type { StoreState } from "@sordini/metadata";
 import { MemoryObjectStore } from "@sordini/storage-testing";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import {
   backupNamesOf,
   emptyLossReport,
@@ -144,6 +144,20 @@ describe("backups", () => {
     await settle();
     expect(await errorsOf(recovered)).toEqual([]);
     expect(await ids()).toEqual([recovered.id, later.id]);
+  });
+
+  test("no object is deleted if the store silently cuts off their listing", async () => {
+    const { store, backUp, trim, settle, errorsOf, status } = await startReconciled();
+    const backup = await backUp("a=1");
+    const list = store.list.bind(store);
+    vi.spyOn(store, "list").mockImplementation(async (prefix, options) => {
+      const beginsWithMarkers = prefix.endsWith("/backups/") && options.after === "";
+      return beginsWithMarkers ? { objects: [], hasMore: false } : list(prefix, options);
+    });
+    await trim();
+    await settle();
+    expect(await errorsOf(backup)).toEqual([]);
+    expect(JSON.stringify(status())).toContain(`lacks backup ${backup.id}`);
   });
 
   test("a note from a clock that was ahead neither hides nor postdates a new one", async () => {

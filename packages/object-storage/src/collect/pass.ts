@@ -10,6 +10,7 @@ import { type Image, partitionOf, type PartitionRef, remotePointerOf } from "@so
 import { asStoreError } from "../context.ts";
 import {
   callOptionsFor,
+  checkIsListed,
   emptyLossReport,
   getLossReport,
   listAll,
@@ -113,6 +114,11 @@ export class Pass {
   async #run(): Promise<PassResult | null> {
     const { memory, isCurrent } = this.#options;
     const entries = await memory.index.refresh(this.#earlierReport);
+    const { clusterId } = this.#context.view;
+    const createdAtMs = this.#now.image.remote.state?.backupAtMs ?? null;
+    if (createdAtMs !== null) {
+      await checkIsListed(this.#context, { clusterId, createdAtMs }, entries);
+    }
     if (entries[0] !== undefined) {
       await revealBackup(this.#context, entries[0]).catch((error: unknown) => this.#onError(error));
     }

@@ -9,8 +9,6 @@ import { listAll, type ListedObject, scanOptions } from "./object-store.ts";
 export interface BackupListOptions {
   /** Skips the backups that were created earlier. The default trusts the note. */
   readonly fromMs?: Millis | undefined;
-  /** The most objects in a page, for a caller that reads only the first ones. */
-  readonly limit?: number;
 }
 
 interface DatedBackup {
@@ -28,19 +26,19 @@ const noteIntervalMs = 86_400_000;
 export async function* listBackupObjects(
   ports: ReadPorts,
   clusterId: Uuid,
-  { fromMs, ...options }: BackupListOptions = {},
+  { fromMs }: BackupListOptions = {},
 ): AsyncGenerator<ListedObject> {
   const prefix = backupsPrefixOf(clusterId);
   const startMs = fromMs ?? (await getOldestBackupMs(ports, clusterId)) - noteIntervalMs;
   const after = startMs > 0 ? prefix + backupTimeOf(startMs) : "";
   let isEmpty = true;
-  for await (const object of listAll(ports.store, prefix, { ...scanOptions, ...options, after })) {
+  for await (const object of listAll(ports.store, prefix, { ...scanOptions, after })) {
     isEmpty = false;
     yield object;
   }
   // The newest backup never expires, so the store has lost it, and may have recovered earlier ones.
   if (isEmpty && after !== "" && fromMs === undefined) {
-    yield* listBackupObjects(ports, clusterId, { ...options, fromMs: 0 });
+    yield* listBackupObjects(ports, clusterId, { fromMs: 0 });
   }
 }
 

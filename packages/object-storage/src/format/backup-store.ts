@@ -50,6 +50,27 @@ export async function listBackupEntries(
   return entries;
 }
 
+/**
+ * Rejects with an ObjectStoreError if `listed` lacks the backup from `createdAtMs` although the
+ * store has it. That backup must be older than the listing. Some stores end a listing early after
+ * delete markers, and claim that it is complete.
+ */
+export async function checkIsListed(
+  ports: ReadPorts,
+  { clusterId, createdAtMs }: Pick<BackupEntry, "clusterId" | "createdAtMs">,
+  listed: readonly BackupEntry[],
+): Promise<void> {
+  const isWanted = (entry: BackupEntry) => entry.createdAtMs === createdAtMs;
+  if (listed.some(isWanted)) return;
+  const found = (await listBackupEntries(ports, clusterId, { fromMs: createdAtMs })).find(isWanted);
+  if (found === undefined) return;
+  throw new ObjectStoreError(
+    "misconfigured",
+    `The store's listing lacks backup ${found.id}, which exists. Remove the bucket's delete ` +
+      "markers and turn off its versioning, or use a store that lists all objects.",
+  );
+}
+
 /** Like `listBackupEntries`, but lists only as far as the caller reads. */
 export async function* iterateBackupEntries(
   ports: ReadPorts,

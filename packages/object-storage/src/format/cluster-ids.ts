@@ -12,7 +12,7 @@ export async function listClusterIds(ports: ReadPorts): Promise<string[]> {
     // The store may also have directories of other programs, whose names the port refuses.
     const [, id] = /^([^.\\/][^\\/]*)\/$/.exec(name) ?? [];
     if (id === undefined) continue;
-    const { done } = await listBackupObjects(ports, id, { limit: 1 }).next();
+    const { done } = await listBackupObjects(ports, id).next();
     if (done !== true) ids.push(id);
   }
   return ids;
