@@ -9,8 +9,13 @@ export default {
   edits: [
     {
       file: "packages/object-storage/src/collect/expiry.ts",
-      fragment: "if (!ownership.isResponsible || clock.monotonicMs() < readyAtMs) return;",
+      fragment: "if (!ownership.isResponsible) return;",
       replacement: "",
+    },
+    {
+      file: "packages/object-storage/src/collect/expiry.ts",
+      fragment: "clock.monotonicMs() >= readyAtMs",
+      replacement: "true",
     },
     {
       file: "packages/object-storage/src/collect/expiry.ts",
