@@ -3,7 +3,7 @@
 
 import { isSettingRefusal, sendAcceptedSettings } from "@sordini/base";
 import { type ClientApi, type ConfigEntry, type ErrorCode, SordiniError } from "@sordini/client";
-import { requiredKeysOf, settingsOf, type TopicKind } from "./topic-settings.ts";
+import { hostedLimits, requiredKeysOf, settingsOf, type TopicKind } from "./topic-settings.ts";
 
 /** Returns a rejection handler that resolves to undefined if every failure has one of `codes`. */
 export function recoverFrom(...codes: readonly ErrorCode[]): (error: unknown) => undefined {
@@ -89,8 +89,9 @@ export async function findTopicIds(
 }
 
 /**
- * Creates the topics that do not exist yet. If the cluster refuses a setting that a topic does not
- * require, it warns and leaves that out. Resolves to whether it has left out any.
+ * Creates the topics that do not exist yet. After a refusal, it tries the limits of hosted
+ * services, and then warns of each refused setting that a topic does not require, and leaves it
+ * out. Resolves to whether it has left out any.
  */
 export async function createTopics(
   client: ClientApi,
@@ -99,11 +100,10 @@ export async function createTopics(
 ): Promise<boolean> {
   if (topics.length === 0) return false;
   const admin = client.admin();
-  const isSordini = await admin.isSordini();
   const replicas = replicationFactor === undefined ? {} : { replicationFactor };
   const planned = topics.map(({ name, kind, partitions }) => ({
     kind,
-    topic: { name, partitions, ...replicas, config: settingsOf(kind, { isSordini }) },
+    topic: { name, partitions, ...replicas, config: settingsOf(kind) },
   }));
   try {
     await admin.createTopics(
@@ -116,7 +116,7 @@ export async function createTopics(
   }
   let hasLeftOut = false;
   for (const { kind, topic } of planned) {
-    await sendAcceptedSettings(topic.config, {
+    await sendAcceptedSettings(settingsOf(kind, hostedLimits), {
       requiredKeys: requiredKeysOf(kind),
       send: (config, options) =>
         admin.createTopics([{ ...topic, config }], { ...options, ifNotExists: true }),

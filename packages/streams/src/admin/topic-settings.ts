@@ -46,8 +46,8 @@ const statusSettings: Settings = {
   "compression.type": "producer",
 };
 
-/** Another cluster may be Confluent Cloud, which allows no larger batch or smaller segment. */
-const hostedLimits: Settings = {
+/** Confluent Cloud allows no larger batch and no smaller segment. */
+export const hostedLimits: Settings = {
   "max.message.bytes": `${8 * mebibyte}`,
   "segment.bytes": `${50 * mebibyte}`,
 };
@@ -58,9 +58,8 @@ const hostedLimits: Settings = {
  */
 const metadataSignature = { key: "max.message.bytes", value: "4194371" } as const;
 
-/** Returns the settings of a new topic. */
-export function settingsOf(kind: TopicKind, { isSordini } = { isSordini: true }): Settings {
-  const limits = isSordini ? {} : hostedLimits;
+/** Returns the settings of a new topic. `limits` replace its usual sizes. */
+export function settingsOf(kind: TopicKind, limits: Settings = {}): Settings {
   const settings = { ...initialSettings, ...requiredSettings[kind], ...limits };
   if (kind === "status") return { ...settings, ...statusSettings, ...limits };
   if (kind === "late") return { ...settings, "retention.ms": `${lateRetentionMs}` };

@@ -115,10 +115,14 @@ test("a busy producer stays below the request size at which Event Hubs disconnec
 const retentionKeys = ["cleanup.policy", "retention.ms", "retention.bytes"];
 
 test.each([
-  ["Redpanda", redpandaTopics, 0],
-  ["Confluent Cloud", confluentCloudTopics, 0],
-  ["a service that allows only retention", onlyKeys(...retentionKeys), 8],
-])("transactions and Streams work with the topics of %s", async (_name, topics, omittedCount) => {
+  ["Redpanda", redpandaTopics, { omittedCount: 0, batchMiB: 32 }],
+  ["Confluent Cloud", confluentCloudTopics, { omittedCount: 0, batchMiB: 8 }],
+  [
+    "a service that allows only retention",
+    onlyKeys(...retentionKeys),
+    { omittedCount: 8, batchMiB: 1 },
+  ],
+])("transactions and Streams work with the topics of %s", async (_name, topics, expected) => {
   const { client, warnings } = await connectTo({ topics });
   const [words, totals] = [await createTopic(client), await createTopic(client)];
   const producer = client.producer({ transactionalId: "writer" });
@@ -142,7 +146,11 @@ test.each([
     await client.producer().send(words, { value: "a" });
   }
   const omitted = new Set(warnings.flatMap((each) => /refuses ([\w.]+)=/.exec(each)?.[1] ?? []));
-  expect(omitted.size).toBe(omittedCount);
+  const names = (await client.admin().listTopics()).map((each) => each.name);
+  const name = names.find((each) => each.includes(words.name) && each.endsWith("-changelog"))!;
+  const [changelog] = await client.admin().describeConfigs([{ type: "topic", name }]);
+  const { value } = changelog!.entries.find(({ key }) => key === "max.message.bytes")!;
+  expect({ omittedCount: omitted.size, batchMiB: Number(value) >> 20 }).toEqual(expected);
 });
 
 test("Streams does not start without a setting that keeps its records", async () => {
