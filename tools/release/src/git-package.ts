@@ -22,7 +22,8 @@ interface RootManifest {
  * A git URL gives one package, but users import several names. The repository's package.json
  * therefore depends on the products' workspaces, and npm links each of them into the user's
  * `node_modules`. npm reads that file before the build, so its dependencies and its command must
- * keep their paths, and only the contents can change.
+ * keep their paths, and only the contents can change. npm cannot replace a package that contains
+ * the targets of links, so users uninstall it before they install another commit.
  */
 export async function replaceSourcesWithProducts(): Promise<void> {
   const manifestPath = join(root, "package.json");

@@ -23,7 +23,8 @@ afterAll(() => rmSync(scratch, { recursive: true }));
 function install(project: string, ...options: string[]): UserShell {
   const shell = new UserShell(join(scratch, project));
   shell.write("package.json", { type: "module" });
-  expect(shell.run("npm", "install", "--allow-git=root", ...options, url)).toMatchObject({
+  shell.write(".npmrc", "allow-git=root\n");
+  expect(shell.run("npm", "install", ...options, url)).toMatchObject({
     status: 0,
   });
   return shell;
@@ -54,14 +55,14 @@ describe("a project that has installed from git", () => {
   });
 
   test("runs a Streams app after it has added another package", () => {
-    expect(shell.run("npm", "install", "--allow-git=root", "zod")).toMatchObject({ status: 0 });
+    expect(shell.run("npm", "install", "zod")).toMatchObject({ status: 0 });
     shell.write("shop.mjs", stripTypeScriptTypes(shop.topology));
     shell.write("app.mts", shop.app);
     expect(shell.runCleanly("node", "app.mts")).toBe(shop.appOutput);
   });
 
   test("has the same packages after `npm ci`", () => {
-    expect(shell.run("npm", "ci", "--allow-git=root")).toMatchObject({ status: 0 });
+    expect(shell.run("npm", "ci")).toMatchObject({ status: 0 });
     expect(shell.runCleanly("npx", "--no", "--", "sordini", "--version")).toBe(`${version}\n`);
     const type = shell.runCleanly("node", "--print", 'typeof require("@sordini/client").Client');
     expect(type).toBe("function\n");
