@@ -355,6 +355,48 @@ describe("the schema registry", () => {
     expect(connection?.schemaRegistry).toEqual({ url, auth, tls: { ca: ca.cert } });
   });
 
+  describe("of --command-config", () => {
+    const registryIn = async (lines: string[], options = "") => {
+      writeFileSync(join(home, "client"), lines.join("\n"));
+      return (await connectionOf(`--command-config ~/client ${options}`))?.schemaRegistry;
+    };
+    const basic = [`schema.registry.url=${url}, http://b`, "basic.auth.user.info=alice:s3cret"];
+
+    test("has the file's login", async () => {
+      expect(await registryIn(basic)).toEqual({ url, auth });
+      await sordini("profile set prod --command-config ~/client");
+      expect((await connectionOf("--profile prod"))?.schemaRegistry).toEqual({ url, auth });
+      const inUrl = await registryIn(["schema.registry.url=https://alice:s3cret@registry"]);
+      expect(inUrl).toEqual({ url, auth });
+      const bearer = ["token=t", "logical.cluster=lsrc-1", "identity.pool.id=pool-2"];
+      const lines = [`schema.registry.url=${url}`, ...bearer.map((line) => `bearer.auth.${line}`)];
+      const ids = { logicalCluster: "lsrc-1", identityPoolId: "pool-2" };
+      expect(await registryIn(lines)).toEqual({ url, auth: { token: "t", ...ids } });
+      expect(await registryIn(lines, "--registry-token-file ~/password")).toEqual({
+        url,
+        auth: { token: expect.any(Function), ...ids },
+      });
+    });
+
+    test("yields to the options, which get no login for another URL", async () => {
+      const other = "http://other";
+      expect(await registryIn(basic, `--registry-url ${other}`)).toEqual({ url: other });
+    });
+
+    test("may be a placeholder, which stops no command", async () => {
+      writeFileSync(join(home, "client"), "schema.registry.url=https://{{ SR_ENDPOINT }}");
+      const { exitCode, stderr } = await sordini("topic list --command-config ~/client");
+      expect(exitCode).toBe(0);
+      expect(stderr).toMatch(/ignoring schema.registry.url .* --registry-url/);
+    });
+  });
+
+  test("names the ids that a token may need after a refused login", () => {
+    expect(withCliAdvice("401 (check schemaRegistry.auth)")).toMatch(
+      /--registry-logical-cluster and --registry-identity-pool/,
+    );
+  });
+
   test("gets a profile's password only with the profile's URL and user", async () => {
     await sordini(`profile set prod --use --registry-url ${url} --registry-user alice`, {
       SORDINI_REGISTRY_PASSWORD: "s3cret",

@@ -38,7 +38,9 @@ function withBuiltInRegistry(context: Context): Context {
     ...context,
     async connect(bootstrap, settings) {
       if (settings.schemaRegistry === undefined) return context.connect(bootstrap, settings);
-      throw new UserError("A takeover needs a Sordini cluster, and no --registry-url");
+      throw new UserError(
+        "A takeover needs a Sordini cluster, and no --registry-url or schema.registry.url",
+      );
     },
   };
 }

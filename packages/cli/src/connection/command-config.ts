@@ -1,3 +1,4 @@
+import { unescape } from "node:querystring";
 import { InvalidArgumentError } from "commander";
 import type { TlsOptions } from "@sordini/security";
 import { JaasSyntaxError, parseJaasEntries } from "@sordini/security/jaas";
@@ -6,6 +7,7 @@ import { PropertiesError, readProperties } from "@sordini/server/properties";
 import { kafkaAddresses, oneOf } from "../arguments/parsers.ts";
 import { UserError } from "../errors.ts";
 import { mechanisms } from "./options.ts";
+import type { SavedRegistry } from "./profiles.ts";
 import { requireNamedTls, type Settings } from "./settings.ts";
 
 const protocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const;
@@ -21,7 +23,8 @@ export function readCommandConfig(
 ): Promise<Settings> {
   return withUserErrors(async () => {
     const properties = new ClientProperties(file, new Map());
-    const settings = await securitySettingsOf(properties);
+    const registry = savedRegistryOf(properties);
+    const settings = { ...(await securitySettingsOf(properties)), registry };
     if (addresses !== undefined) return { bootstrap: addresses, ...settings };
     const key = "bootstrap.servers";
     requireNamedTls(properties.describe(key), properties.optional(key) ?? "", settings);
@@ -82,6 +85,31 @@ function loginOf(properties: ClientProperties): Settings {
     user: entry?.options.get("username"),
     secret: entry?.options.get("password"),
   };
+}
+
+/**
+ * Reads the keys with which Confluent's serializers find their registry, and takes the first of its
+ * URLs. Returns null if that is no HTTP URL, as in a template that has not been filled in.
+ */
+function savedRegistryOf(properties: ClientProperties): SavedRegistry | null {
+  const read = (key: string) =>
+    (properties.optional(key) ?? properties.optional(`schema.registry.${key}`))?.trim();
+  const address = properties.optional("schema.registry.url")?.split(",")[0]?.trim();
+  if (!address) return {};
+  const url = /^https?:\/\//.test(address) ? URL.parse(address) : null;
+  if (url === null) return null;
+  const loginInUrl = url.username && unescape(`${url.username}:${url.password}`);
+  const login = read("basic.auth.user.info") || loginInUrl;
+  const [, user, password] = /^([^:]+):(.+)$/.exec(login) ?? [];
+  const fields = {
+    registryUrl: loginInUrl ? url.origin + url.pathname.replace(/\/$/, "") : address,
+    registryUser: user,
+    registryPassword: password,
+    registryToken: read("bearer.auth.token"),
+    registryLogicalCluster: read("bearer.auth.logical.cluster"),
+    registryIdentityPool: read("bearer.auth.identity.pool.id"),
+  };
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value));
 }
 
 class ClientProperties implements SecuritySettings {

@@ -13,6 +13,11 @@ export interface Profile extends ConnectionOptions {
   readonly registryPassword?: string;
 }
 
+/** The registry of a profile, or of a `--command-config` file, which may hold the token itself. */
+export interface SavedRegistry extends Profile {
+  readonly registryToken?: string;
+}
+
 /** The fields of a profile's file, in the order in which `profile show` prints them. */
 const profileFields = [
   "bootstrap",

@@ -1,7 +1,7 @@
 import type { SchemaRegistryOptions } from "@sordini/client";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
-import type { Profile } from "./profiles.ts";
+import type { Profile, SavedRegistry } from "./profiles.ts";
 import { readPem, readSecret, renewableToken } from "./settings.ts";
 
 /**
@@ -11,7 +11,7 @@ import { readPem, readSecret, renewableToken } from "./settings.ts";
  */
 export function registryOf(
   { environment }: Context,
-  { given, profile = {} }: { readonly given: Profile; readonly profile?: Profile },
+  { given, profile = {} }: { readonly given: Profile; readonly profile?: SavedRegistry },
 ): SchemaRegistryOptions | undefined {
   const url = given.registryUrl ?? profile.registryUrl;
   const saved = url === profile.registryUrl ? profile : {};
@@ -46,16 +46,18 @@ function checkUrl(text: string): void {
 
 function authOf(
   environment: Context["environment"],
-  { given, saved }: { readonly given: Profile; readonly saved: Profile },
+  { given, saved }: { readonly given: Profile; readonly saved: SavedRegistry },
 ): SchemaRegistryOptions["auth"] {
   const namesLogin = given.registryUser !== undefined || given.registryTokenFile !== undefined;
-  const { registryUser: username, registryTokenFile } = namesLogin ? given : saved;
+  const login: SavedRegistry = namesLogin ? given : saved;
+  const { registryUser: username, registryTokenFile, registryToken } = login;
   if (username === undefined && given.registryPasswordFile !== undefined) {
     throw new UserError("--registry-password-file also needs --registry-user");
   }
-  if (registryTokenFile !== undefined) {
+  const token = registryTokenFile === undefined ? registryToken : renewableToken(registryTokenFile);
+  if (token !== undefined) {
     return {
-      token: renewableToken(registryTokenFile),
+      token,
       logicalCluster: given.registryLogicalCluster ?? saved.registryLogicalCluster,
       identityPoolId: given.registryIdentityPool ?? saved.registryIdentityPool,
     };

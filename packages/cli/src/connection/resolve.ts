@@ -35,9 +35,18 @@ export async function resolveConnection(context: Context, command: Command): Pro
   const secret = given.secret ?? secretFromEnvironment(context, settings) ?? settings.secret;
   // As with the brokers, a profile that the command line names overrides the environment's URL.
   const inherited = options.profile === undefined ? registryFromEnvironment(context) : {};
+  const registry = { ...inherited, ...options };
+  const saved = base.registryUrl === undefined ? (settings.registry ?? base) : base;
+  // Most commands need no registry, so this is no reason to fail.
+  if (settings.registry === null && (registry.registryUrl ?? base.registryUrl) === undefined) {
+    context.stderr.write(
+      `sordini: ignoring schema.registry.url in ${base.commandConfig}, which is not ` +
+        "http[s]://HOST[:PORT] (correct it, or pass --registry-url)\n",
+    );
+  }
   return {
     bootstrap: settings.bootstrap ?? bootstrapFromEnvironment(context, command) ?? defaultBootstrap,
-    schemaRegistry: registryOf(context, { given: { ...inherited, ...options }, profile: base }),
+    schemaRegistry: registryOf(context, { given: registry, profile: saved }),
     tls: settings.tls,
     sasl: await loginOf(context, { ...settings, secret }),
   };

@@ -4,7 +4,7 @@ import { listenerAddresses } from "../arguments/parsers.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import type { Mechanism } from "./options.ts";
-import type { Profile } from "./profiles.ts";
+import type { Profile, SavedRegistry } from "./profiles.ts";
 
 /** What one source says about a connection, with its files read. Any part may be missing. */
 export interface Settings {
@@ -14,6 +14,8 @@ export interface Settings {
   readonly user?: string | undefined;
   /** The user's password, or the token of OAUTHBEARER. */
   readonly secret?: Secret | undefined;
+  /** The registry of a `--command-config` file, or null if its URL is invalid. */
+  readonly registry?: SavedRegistry | null | undefined;
 }
 
 /** Returns `base` with the values that `overrides` gives. A secret never passes to another user. */
@@ -29,6 +31,7 @@ export function withOverrides(base: Settings, overrides: Settings): Settings {
     mechanism,
     user,
     secret: overrides.secret ?? (isSameLogin ? base.secret : undefined),
+    registry: base.registry,
   };
 }
 

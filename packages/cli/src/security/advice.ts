@@ -41,7 +41,11 @@ const clientProperties: Replacements = [
 const registryOptions: Replacements = [
   ["the client option schemaRegistry: { url }", "--registry-url or SORDINI_REGISTRY_URL"],
   ["schemaRegistry.url and schemaRegistry.tls", "--registry-url and --registry-ca"],
-  ["check schemaRegistry.auth", "check --registry-user and its password, or --registry-token-file"],
+  [
+    "check schemaRegistry.auth",
+    "check --registry-user and its password, or --registry-token-file; with a token, " +
+      "Confluent Cloud also needs --registry-logical-cluster and --registry-identity-pool",
+  ],
 ];
 
 /** The SDK appends its advice to a cause. The cause may quote a topic's name, so it is kept. */
