@@ -4,7 +4,7 @@ import {
   type RegistryResponse,
   schemasTopic,
 } from "@sordini/model/schemas";
-import { retryCall } from "../backoff.ts";
+import { retryCall, type RetryPolicy } from "../backoff.ts";
 import { type Brokers, lookupCall } from "../cluster/brokers.ts";
 import { callAny, callAt } from "../cluster/calls.ts";
 import { isRetriableError, locateInTime } from "../cluster/coordinators.ts";
@@ -12,11 +12,12 @@ import { unlessReplaced } from "../cluster/replacement.ts";
 import type { SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import { Guard } from "../runtime/guard.ts";
-import type { Runtime } from "../runtime/runtime.ts";
+import type { Runtime, Waiting } from "../runtime/runtime.ts";
 import type { RegistryCallOptions, SchemaRegistryOptions } from "../types/schema-registry.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { abortable } from "../waiting.ts";
 import { checkRequest } from "./requests.ts";
+import type { Retry } from "./rest.ts";
 
 export interface RegistryContext {
   /** The registry to use instead of the cluster's own. */
@@ -55,12 +56,15 @@ export class RegistryCalls {
     this.#context = context;
     // A failure while reporting a wait must not fail the call.
     const timers = new Guard(() => undefined).timers(runtime.timers);
-    this.#waits = new WaitReporter({ ...runtime, timers });
+    const report = runtime.reportWait;
+    const reportWait =
+      report && context.rest ? (waiting: Waiting) => report(namingRegistry(waiting)) : report;
+    this.#waits = new WaitReporter({ ...runtime, timers, reportWait });
   }
 
   /**
    * Runs one operation. Rejects with a non-retriable error immediately, and with the last retriable
-   * error after the client's request timeout.
+   * error after the client's request timeout. Over REST, each HTTP request has that much time.
    */
   async call<Name extends RegistryLeaderOperation>(
     name: Name,
@@ -69,7 +73,11 @@ export class RegistryCalls {
   ): Promise<RegistryResponse<Name>> {
     options.signal?.throwIfAborted();
     checkRequest(request);
-    const wait = new Wait(this.#context.runtime.clock);
+    const { rest, runtime } = this.#context;
+    if (rest !== undefined) {
+      return (await this.#sendOverRest(rest, { name, request }, options)) as RegistryResponse<Name>;
+    }
+    const wait = new Wait(runtime.clock);
     wait.targets = [{ topic: schemasTopic, partition: null }];
     const response = this.#sendWithRetries({ name, request }, wait, options);
     return (await this.#waits.during(wait, response)) as RegistryResponse<Name>;
@@ -80,21 +88,15 @@ export class RegistryCalls {
     wait: Wait,
     { signal, onRetry }: CallOptions,
   ): Promise<unknown> {
-    const { runtime, brokers, rest } = this.#context;
-    const policy = {
-      timeoutMs: brokers.requestTimeoutMs,
-      onRetry(error: SordiniError, attempt: number): void {
-        wait.failed(error);
-        runtime.log?.debug({ attempt, err: error }, "Retrying a request to the schema registry");
-        onRetry?.();
-        // The broker that named this address may have stale metadata.
-        if (rest === undefined) brokers.rotate();
-      },
-    };
+    const { runtime, brokers } = this.#context;
+    const policy = this.#policyOf(wait, () => {
+      onRetry?.();
+      // The broker that named this address may have stale metadata.
+      brokers.rotate();
+    });
     const locate = () => abortable(this.#find(), signal);
     return retryCall({ runtime, signal }, policy, async (deadline) => {
       const attempt = () => ({ ...operation, timeoutMs: brokers.attemptTimeoutMs(deadline) });
-      if (rest !== undefined) return this.#sendOverRest(rest, attempt(), signal);
       const address = this.#address ?? (await locateInTime(brokers, locate(), deadline));
       try {
         const pending = abortable(callAt(brokers, address, attempt()), signal);
@@ -108,15 +110,43 @@ export class RegistryCalls {
     });
   }
 
+  /** A list can take thousands of requests, so a failure repeats only the request that failed. */
   async #sendOverRest(
     rest: SchemaRegistryOptions,
-    { timeoutMs, ...operation }: RegistryAttempt,
-    given: AbortSignal | undefined,
+    operation: Operation,
+    { signal: given, onRetry }: CallOptions,
   ): Promise<unknown> {
     const { runOverRest } = await import("./rest.ts");
-    const { closed } = this.#context;
-    const signal = given === undefined ? closed : AbortSignal.any([closed, given]);
-    return runOverRest(rest, operation, { timeoutMs, signal });
+    const { closed, runtime, brokers } = this.#context;
+    const ended = new AbortController();
+    const signal = AbortSignal.any([closed, ended.signal, ...(given ? [given] : [])]);
+    const retry: Retry = (attempt, isRetried) => {
+      const wait = new Wait(runtime.clock);
+      const policy = { ...this.#policyOf(wait, onRetry), isRetried };
+      const response = retryCall({ runtime, signal }, policy, (deadline) =>
+        attempt({ timeoutMs: brokers.attemptTimeoutMs(deadline), signal }),
+      );
+      return this.#waits.during(wait, response);
+    };
+    try {
+      return await runOverRest(rest, operation, retry);
+    } catch (error) {
+      // The operation's other requests must not go on retrying.
+      ended.abort(error);
+      throw error;
+    }
+  }
+
+  #policyOf(wait: Wait, onRetry: (() => void) | undefined): RetryPolicy {
+    const { runtime, brokers } = this.#context;
+    return {
+      timeoutMs: brokers.requestTimeoutMs,
+      onRetry(error: SordiniError, attempt: number): void {
+        wait.failed(error);
+        runtime.log?.debug({ attempt, err: error }, "Retrying a request to the schema registry");
+        onRetry?.();
+      },
+    };
   }
 
   #find(): Promise<Address> {
@@ -124,4 +154,9 @@ export class RegistryCalls {
     this.#lookup ??= callAny(this.#context, call, lookupCall).finally(() => (this.#lookup = null));
     return this.#lookup;
   }
+}
+
+/** A wait without a topic is reported as one for a broker, which a REST registry is not. */
+function namingRegistry(waiting: Waiting): Waiting {
+  return { ...waiting, reason: waiting.reason.replace("a broker", "the schema registry") };
 }

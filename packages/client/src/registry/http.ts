@@ -67,6 +67,12 @@ function retriableIfProven(registry: SchemaRegistryOptions, error: SordiniError)
   return new ConnectionError(error.message, { cause: error });
 }
 
+/** Returns the refusal that `requestJson` has taken for an outage, or null for any other error. */
+export function refusalBehind(error: unknown): SordiniError | null {
+  const cause = error instanceof ConnectionError ? error.cause : null;
+  return cause instanceof SordiniError && !cause.retriable ? cause : null;
+}
+
 async function exchange(
   { url, auth, tls = {} }: SchemaRegistryOptions,
   request: HttpRequest,

@@ -19,7 +19,7 @@ import {
 } from "@sordini/model/schemas";
 import { type ErrorCode, SordiniError } from "../errors.ts";
 import type { SchemaRegistryOptions } from "../types/schema-registry.ts";
-import { type HttpRequest, requestJson } from "./http.ts";
+import { type HttpRequest, refusalBehind, requestJson } from "./http.ts";
 import { checkSubjectsComplete, fetchPages, type Range } from "./rest-lists.ts";
 
 // Runs the registry's operations through Confluent's REST API. It relies only on the fields that
@@ -30,8 +30,19 @@ type Send = <Result>(
   method: "GET" | "POST" | "PUT" | "DELETE",
   /** The segments of the path. Those that are null are left out. */
   path: readonly (string | number | null)[],
-  options?: { readonly query?: Query; readonly body?: object },
+  options?: {
+    readonly query?: Query;
+    readonly body?: object;
+    /** Whether a proxy may refuse this request for good. Such a response is then not retried. */
+    readonly isOptional?: boolean;
+  },
 ) => Promise<Result>;
+
+/** Repeats the attempts of one HTTP request until its time is up. */
+export type Retry = (
+  attempt: (limits: Pick<HttpRequest, "timeoutMs" | "signal">) => Promise<unknown>,
+  isRetried: (error: SordiniError) => boolean,
+) => Promise<unknown>;
 
 type SchemaJson = Partial<SchemaVersion> & { readonly schema: string; readonly maxId?: number };
 type VersionJson = SchemaJson & SubjectVersion & { readonly id: number };
@@ -39,15 +50,15 @@ type VersionJson = SchemaJson & SubjectVersion & { readonly id: number };
 /** The most requests that one listing has in flight. */
 const requestsInFlightMax = 8;
 
-/** Makes one attempt to run an operation. */
+/** Runs an operation, with each of its requests inside `retry`. */
 export function runOverRest<Name extends RegistryLeaderOperation>(
   registry: SchemaRegistryOptions,
   { name, request }: { readonly name: Name; readonly request: RegistryRequest<Name> },
-  limits: Pick<HttpRequest, "timeoutMs" | "signal">,
+  retry: Retry,
 ): Promise<RegistryResponse<Name>> {
   const encode = (value: string | number | boolean) =>
     encodeURIComponent(String(value).toWellFormed());
-  const send: Send = async (method, segments, { query = {}, body } = {}) => {
+  const send: Send = async (method, segments, { query = {}, body, isOptional } = {}) => {
     // An empty subject would turn the path of a subject's setting into that of the global one.
     if (segments.some((each) => each === "" || each === "." || each === "..")) {
       throw new SordiniError("INVALID_SUBJECT", 'A subject must not be empty, "." or ".."');
@@ -60,7 +71,10 @@ export function runOverRest<Name extends RegistryLeaderOperation>(
       value ? `${key}=${encode(value)}` : [],
     );
     const path = pairs.length === 0 ? route : `${route}?${pairs.join("&")}`;
-    return (await requestJson(registry, { ...limits, method, path, body })) as never;
+    return (await retry(
+      (limits) => requestJson(registry, { ...limits, method, path, body }),
+      (error) => error.retriable && !(isOptional && refusalBehind(error)),
+    )) as never;
   };
   return operations[name](request, send);
 }
@@ -171,12 +185,17 @@ async function getById(
   { id, subject, fetchMaxId }: SchemaDetails & { readonly id: number },
   send: Send,
 ): Promise<FoundSchema> {
-  const get = (scope: string | undefined) =>
-    send<SchemaJson>("GET", ["schemas", "ids", id], { query: { subject: scope, fetchMaxId } });
+  const get = (scope: string | undefined, through = send) =>
+    through<SchemaJson>("GET", ["schemas", "ids", id], { query: { subject: scope, fetchMaxId } });
+  const sendOptional = confirmingRefusals(send, () => unlessRefused(get(undefined)));
   // A registry may refuse the subject, or an id that it lacks, although its context has the id.
-  const inSubject = subject ? await unlessRefused(get(subject)) : null;
-  if (subject && !subject.startsWith(":.") && inSubject?.subject !== subject) {
-    const candidates = await findCandidates(id, subject, send);
+  const inSubject = subject ? await unlessRefused(get(subject, sendOptional)) : null;
+  if (
+    subject &&
+    !subject.startsWith(":.") &&
+    withoutContext(inSubject?.subject ?? "") !== subject
+  ) {
+    const candidates = await findCandidates(id, subject, sendOptional);
     const [first] = candidates;
     if (first !== undefined) {
       const { subjects: _, ...schema } = first;
@@ -191,6 +210,26 @@ async function getById(
     // Confluent's registry names another subject if the requested one lacks the schema.
     ...(version && json.subject === subject && { version }),
     ...(maxId && { maxId }),
+  };
+}
+
+/**
+ * Returns a `Send` for requests that a proxy may not let through. A proxy's page or a 401 can also
+ * mean a restart or an expired token, and skipping the request then would select the wrong context.
+ * So it is a refusal only if it comes again after `awaitRegistry` has reached the registry.
+ */
+function confirmingRefusals(send: Send, awaitRegistry: () => Promise<unknown>): Send {
+  return async <Result>(...[method, path, options]: Parameters<Send>) => {
+    const attempt = () => send<Result>(method, path, { ...options, isOptional: true });
+    try {
+      return await attempt();
+    } catch (error) {
+      if (refusalBehind(error) === null) throw error;
+    }
+    await awaitRegistry();
+    return attempt().catch((error: unknown) => {
+      throw refusalBehind(error) ?? error;
+    });
   };
 }
 
@@ -291,10 +330,7 @@ async function unlessRefused<Result>(request: Promise<Result>): Promise<Result |
   try {
     return await request;
   } catch (error) {
-    // `requestJson` takes a proxy's refusal for an outage once another request has succeeded.
-    const reason =
-      error instanceof Error && error.cause instanceof SordiniError ? error.cause : error;
-    if (reason instanceof SordiniError && !reason.retriable) return null;
+    if (error instanceof SordiniError && !error.retriable) return null;
     throw error;
   }
 }

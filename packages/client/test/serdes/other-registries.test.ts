@@ -148,6 +148,31 @@ describe("contexts", () => {
     }
   });
 
+  test.each([401, 404, 302])("an outage with status %i selects no context", async (status) => {
+    for (const length of [1, 2]) {
+      for (let start = 1; start < 10; start++) {
+        let count = 0;
+        const { url } = await imitateRegistry("confluent", versions, () => {
+          const position = count++ - start;
+          return position >= 0 && position < length ? status : undefined;
+        });
+        await using client = new Client({ bootstrap: "unused:1", schemaRegistry: { url } });
+        await client.schemaRegistry().getSchema(1);
+        const topic = { name: "failed", value: avro(invoice, { references }) };
+        const record = { value, headers: { [originHeader]: "invoices" } };
+        expect((await client.decode(topic, record)).value).toEqual(decoded.invoices);
+      }
+    }
+  });
+
+  test("one request finds an id if the registry says that it is in the subject", async () => {
+    const { url, requests } = await imitateRegistry("confluent", versions);
+    await using client = new Client({ bootstrap: "unused:1", schemaRegistry: { url } });
+    const found = await client.schemaRegistry().getSchema(2, { subject: "invoices-value" });
+    expect(found.context).toBe(":.eu:");
+    expect(requests).toHaveLength(1);
+  });
+
   test("referrers are listed in the context of the referenced subject", async () => {
     await using client = await clientOf("confluent", versions);
     expect(await client.schemaRegistry().listReferrers(":.eu:sum", 1)).toEqual([
@@ -170,6 +195,16 @@ describe("lists", () => {
     if (vendor === "redpanda") return;
     expect(await registry.listSchemas()).toHaveLength(2_200);
     expect(await registry.listSchemas({ offset: 100, limit: 1_500 })).toHaveLength(1_500);
+  });
+
+  test("repeat only the request that was throttled", async () => {
+    let count = 0;
+    const { url, requests } = await imitateRegistry("redpanda", subjects(50), () =>
+      ++count % 40 === 0 ? 429 : undefined,
+    );
+    await using client = new Client({ bootstrap: "unused:1", schemaRegistry: { url } });
+    expect(await client.schemaRegistry().listSchemas()).toHaveLength(50);
+    expect(requests).toHaveLength(153 + 3);
   });
 
   test("may have exactly 1,000 subjects in Redpanda, which ignores offsets", async () => {

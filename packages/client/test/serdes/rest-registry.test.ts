@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
+import { imitateRegistry } from "@sordini/schemas/test-registries";
 import { expect, onTestFinished, test } from "vitest";
 import { Client, type SchemaRegistryOptions } from "../../src/index.ts";
 
@@ -68,6 +69,21 @@ test("the pages of a proxy and a failing token function are an outage", async ()
   await using client = await clientOf(respond, { token });
   expect(await client.schemaRegistry().getMode()).toBe("IMPORT");
   expect(await client.schemaRegistry().getMode()).toBe("IMPORT");
+});
+
+test("a wait names the registry, and no topic", async () => {
+  const { url } = await imitateRegistry("confluent", [], () => 429);
+  const report = Promise.withResolvers<object>();
+  const logger = { debug() {}, info() {}, warn: report.resolve };
+  await using client = new Client({ bootstrap: "unused:1", schemaRegistry: { url }, logger });
+  client
+    .schemaRegistry()
+    .listSubjects()
+    .catch(() => undefined);
+  expect(await report.promise).toMatchObject({
+    topic: null,
+    reason: expect.stringMatching(/^waiting for the schema registry for .* 429/),
+  });
 });
 
 test("closing the client ends a request that has no response", async () => {
