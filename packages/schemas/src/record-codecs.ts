@@ -1,7 +1,7 @@
 // Finds the schemas that records name, for the programs that show or copy records of any topic.
 import { BoundedMap } from "@sordini/base";
 import { originalTopicIn } from "@sordini/model";
-import type { Schema } from "@sordini/model/schemas";
+import type { FoundSchema, Schema } from "@sordini/model/schemas";
 import { type SchemaCodec, SchemaError } from "./format.ts";
 import { type Frame, guessRecordFrame, resolveSchema, schemaIdHeaders } from "./wire.ts";
 
@@ -18,7 +18,7 @@ export interface SchemaSource {
   getSchema(
     id: number | { readonly guid: string },
     options: Cancellable & { readonly subject: string },
-  ): Promise<Schema>;
+  ): Promise<Schema & Pick<FoundSchema, "version">>;
   getVersion(
     subject: string,
     version: number,
@@ -56,6 +56,12 @@ export interface RecordCodecsOptions {
   readonly explain: (error: unknown, id: SchemaId) => string;
 }
 
+/** What an id means for one subject. */
+interface Lookup extends Pick<Framed, "codec" | "subject"> {
+  /** False if the registry may have fallen back to its default context. */
+  readonly isInSubject: boolean;
+}
+
 const codecsMax = 1_000;
 const warningsMax = 10;
 
@@ -65,7 +71,7 @@ const warningsMax = 10;
  */
 export class RecordCodecs {
   readonly #options: RecordCodecsOptions;
-  readonly #codecs = new BoundedMap<string, SchemaCodec | string>(codecsMax);
+  readonly #codecs = new BoundedMap<string, Lookup>(codecsMax);
   readonly #warned = new Set<SchemaId>();
 
   constructor(options: RecordCodecsOptions) {
@@ -87,30 +93,26 @@ export class RecordCodecs {
     };
   }
 
-  /** If its own topic gives an id no schema, a dead letter's original topic may do so. */
+  /** If an id is not in the subject of its own topic, a dead letter's original topic decides. */
   async loadFrame(record: EncodedRecord, side: Side): Promise<Framed | null> {
     const frame = frameOf(record, side);
     if (frame === null) return null;
-    const loadIn = async (topic: string) => {
-      const subject = `${topic}-${side}`;
-      return { ...frame, subject, codec: await this.load(frame.id, subject) };
-    };
-    const own = await loadIn(record.topic);
-    const origin = typeof own.codec === "string" ? originalTopicIn(record.headers) : null;
-    return origin === null ? own : loadIn(origin);
+    const own = await this.#lookUp(frame.id, `${record.topic}-${side}`);
+    const origin = originFor(own, record);
+    const other = origin === null ? own : await this.#lookUp(frame.id, `${origin}-${side}`);
+    return framedBy(frame, other);
   }
 
   /** Fetches a schema of the subject's context unless it is cached. Rejects if `explain` throws. */
   async load(id: SchemaId, subject: string): Promise<SchemaCodec | string> {
-    const key = cacheKey(id, subject);
-    const codec = this.#codecs.get(key) ?? (await this.#fetch(id, subject));
-    this.#codecs.set(key, codec);
-    return codec;
+    return (await this.#lookUp(id, subject)).codec;
   }
 
   /** Forgets the schemas that could not be used, because they may have been imported since. */
   forgetFailures(): void {
-    for (const [id, codec] of this.#codecs) if (typeof codec === "string") this.#codecs.delete(id);
+    for (const [key, { codec }] of this.#codecs) {
+      if (typeof codec === "string") this.#codecs.delete(key);
+    }
   }
 
   /**
@@ -126,28 +128,42 @@ export class RecordCodecs {
   #cached(record: EncodedRecord, side: Side): Framed | null | undefined {
     const frame = frameOf(record, side);
     if (frame === null) return null;
-    const { id, payload } = frame;
-    let subject = `${record.topic}-${side}`;
-    let codec = this.#codecs.get(cacheKey(id, subject));
-    const origin = typeof codec === "string" ? originalTopicIn(record.headers) : null;
-    if (origin !== null) {
-      subject = `${origin}-${side}`;
-      codec = this.#codecs.get(cacheKey(id, subject));
-    }
-    return codec === undefined ? undefined : { id, payload, codec, subject };
+    const own = this.#codecs.get(cacheKey(frame.id, `${record.topic}-${side}`));
+    if (own === undefined) return undefined;
+    const origin = originFor(own, record);
+    const other = origin === null ? own : this.#codecs.get(cacheKey(frame.id, `${origin}-${side}`));
+    return other && framedBy(frame, other);
   }
 
-  async #fetch(id: SchemaId, subject: string): Promise<SchemaCodec | string> {
+  async #lookUp(id: SchemaId, subject: string): Promise<Lookup> {
+    const key = cacheKey(id, subject);
+    const lookup = this.#codecs.get(key) ?? (await this.#fetch(id, subject));
+    this.#codecs.set(key, lookup);
+    return lookup;
+  }
+
+  async #fetch(id: SchemaId, subject: string): Promise<Lookup> {
     const { signal, explain } = this.#options;
     const registry = this.#options.registry();
     try {
       const key = typeof id === "number" ? id : { guid: id };
-      return await codecOf(await registry.getSchema(key, { subject, signal }), registry, signal);
+      const schema = await registry.getSchema(key, { subject, signal });
+      const codec = await codecOf(schema, registry, signal);
+      return { codec, subject, isInSubject: schema.version !== undefined };
     } catch (error) {
       signal.throwIfAborted();
-      return explain(error, id);
+      return { codec: explain(error, id), subject, isInSubject: false };
     }
   }
+}
+
+/** Returns the topic whose subject is to be looked up instead of the record's own, or null. */
+function originFor(own: Lookup, { headers }: EncodedRecord): string | null {
+  return own.isInSubject || headers.size === 0 ? null : originalTopicIn(headers);
+}
+
+function framedBy({ id, payload }: Frame<SchemaId>, { codec, subject }: Lookup): Framed {
+  return { id, payload, codec, subject };
 }
 
 function cacheKey(id: SchemaId, subject: string): string {

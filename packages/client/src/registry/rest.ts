@@ -208,7 +208,8 @@ async function getById(
   return {
     ...toRegistered({ ...json, id }, contextOf(json.subject ?? subject ?? "")),
     // Confluent's registry names another subject if the requested one lacks the schema.
-    ...(version && json.subject === subject && { version }),
+    ...(version &&
+      [json.subject, withoutContext(json.subject ?? "")].includes(subject) && { version }),
     ...(maxId && { maxId }),
   };
 }
@@ -237,26 +238,30 @@ function confirmingRefusals(send: Send, awaitRegistry: () => Promise<unknown>): 
  * Returns the schemas that an id may mean for a subject without a context, or none if the registry
  * has no contexts. As in Confluent's registry, the first context with the id in that subject wins.
  */
-async function findCandidates(id: number, subject: string, send: Send): Promise<CandidateSchema[]> {
+async function findCandidates(
+  id: number,
+  subject: string,
+  send: Send,
+): Promise<(CandidateSchema & Pick<FoundSchema, "version">)[]> {
   const names = (await unlessRefused(list<string>(["contexts"], {}, send))) ?? [];
   const contexts = new Set(["", ...names.map((name) => contextOf(`:${name}:`))]);
   if (contexts.size === 1) return [];
   // A context counts even if it lists no uses, because the user may only lack the right to them.
-  const holders = new Map<string, string[]>();
+  const holders = new Map<string, { subjects: string[]; version?: number }>();
   for (const context of contexts) {
     const listing = operations.listSchemaUses({ id, deleted: true, context }, send);
-    const subjects =
-      (await unlessRefused(listing))?.map((use) => withoutContext(use.subject)) ?? [];
-    const isOwn = subjects.includes(subject);
-    if (isOwn) holders.clear();
-    holders.set(context, subjects);
-    if (isOwn) break;
+    const uses = (await unlessRefused(listing)) ?? [];
+    const subjects = uses.map((use) => withoutContext(use.subject));
+    const own = uses[subjects.lastIndexOf(subject)];
+    if (own) holders.clear();
+    holders.set(context, { subjects, ...(own && { version: own.version }) });
+    if (own) break;
   }
-  const candidates: CandidateSchema[] = [];
-  for (const [context, subjects] of holders) {
+  const candidates = [];
+  for (const [context, uses] of holders) {
     const query = { subject: context };
     const json = await unlessRefused(send<SchemaJson>("GET", ["schemas", "ids", id], { query }));
-    if (json !== null) candidates.push({ ...toRegistered({ ...json, id }, context), subjects });
+    if (json !== null) candidates.push({ ...toRegistered({ ...json, id }, context), ...uses });
   }
   return candidates;
 }

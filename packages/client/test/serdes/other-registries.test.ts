@@ -74,8 +74,9 @@ describe("contexts", () => {
         size: 1,
         getAll: (name: string) => (origin && name === originHeader ? [Buffer.from(origin)] : []),
       });
-      async function readersOf(stored: readonly ImitatedVersion[], path = "") {
-        const { url } = await imitateRegistry(vendor, stored);
+      async function readersOf(stored: readonly ImitatedVersion[], path = "", denied?: string) {
+        const refuse = (target: string) => (denied && target.startsWith(denied) ? 403 : undefined);
+        const { url } = await imitateRegistry(vendor, stored, refuse);
         const client = new Client({ bootstrap: "unused:1", schemaRegistry: { url: url + path } });
         onTestFinished(() => client.close());
         const registry = () => client.schemaRegistry();
@@ -103,6 +104,16 @@ describe("contexts", () => {
           expect(await read("bills", "invoices")).toEqual(decoded.bills);
           await expect(read("failed")).rejects.toThrow("contexts :.: and :.eu:");
           await expect(read("failed", "unknown")).rejects.toThrow("contexts :.: and :.eu:");
+        }
+      });
+
+      // Confluent 7 does not name the context in which the references are then to be found.
+      test.runIf(vendor === "confluent")("follows the origin if contexts are hidden", async () => {
+        const [asTool] = await readersOf(versions, "", "/contexts");
+        for (const _ of ["fetched", "cached"]) {
+          expect(await asTool("failed", "invoices")).toEqual(decoded.invoices);
+          expect(await asTool("failed", "bills")).toEqual(decoded.bills);
+          expect(await asTool("bills", "invoices")).toEqual(decoded.bills);
         }
       });
 
