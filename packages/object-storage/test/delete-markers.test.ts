@@ -1,10 +1,12 @@
 import { crc32c } from "@sordini/base";
+import { callFrom } from "@sordini/broker/test-client";
 import type { StoreState } from "@sordini/metadata";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { describe, expect, test, vi } from "vitest";
 import {
   backupNamesOf,
   emptyLossReport,
+  getBackup,
   getLossReport,
   getOldestBackupMs,
   listAll,
@@ -149,15 +151,60 @@ describe("backups", () => {
   test("no object is deleted if the store silently cuts off their listing", async () => {
     const { store, backUp, trim, settle, errorsOf, status } = await startReconciled();
     const backup = await backUp("a=1");
-    const list = store.list.bind(store);
-    vi.spyOn(store, "list").mockImplementation(async (prefix, options) => {
-      const beginsWithMarkers = prefix.endsWith("/backups/") && options.after === "";
-      return beginsWithMarkers ? { objects: [], hasMore: false } : list(prefix, options);
-    });
+    cutOffListings(store, () => false);
     await trim();
     await settle();
     expect(await errorsOf(backup)).toEqual([]);
     expect(JSON.stringify(status())).toContain(`lacks backup ${backup.id}`);
+  });
+
+  test("nor if the cut-off listing lacks only the backup of a deleted topic", async () => {
+    const { cluster, store, ports, backUp, write, finish, leader, ref, settle, errorsOf } =
+      await startReconciled();
+    const full = await backUp("a=1");
+    await write("a=2");
+    cutOffListings(store, (name) => name <= backupNamesOf(full).summary);
+    const deletion = { kind: "deleteTopics" as const, names: [], topicIds: [ref.topicId] };
+    await finish(leader().api.deleteTopics(deletion, callFrom("test")));
+    const newest = { fromMs: full.createdAtMs };
+    const entries = await listBackupEntries(ports, cluster.clusterId, newest);
+    const partial = await getBackup(ports, entries.at(-1)!);
+    expect(partial.isPartial).toBe(true);
+    await settle();
+    expect(await errorsOf(partial)).toEqual([]);
+  });
+
+  test("nor if the backup that the metadata records is gone", async () => {
+    const { store, time, backUp, trim, remove, settle, errorsOf } = await startReconciled();
+    const earlier = await backUp("a=1");
+    await time.advance(3000);
+    await trim();
+    remove(await backUp("a=2"));
+    cutOffListings(store, () => false);
+    await settle();
+    expect(await errorsOf(earlier)).toEqual([]);
+  });
+
+  test("objects are still deleted if the newest backup is gone from a sound store", async () => {
+    const { store, backUp, trim, remove, settle, objectOf } = await startReconciled();
+    const backup = await backUp("a=1");
+    await trim();
+    remove(backup);
+    await settle();
+    expect(store.objects.has(objectOf(backup))).toBe(false);
+  });
+
+  test("the newest one does not expire if a listing ends between its two objects", async () => {
+    const { store, time, backUp, setRetention } = await startReconciled();
+    await setRetention(1000);
+    const { document } = backupNamesOf(await backUp("a=1"));
+    cutOffListings(
+      store,
+      (name) => name <= document,
+      () => true,
+    );
+    await time.advance(10_000);
+    expect(store.objects.has(document)).toBe(true);
   });
 
   test("a note from a clock that was ahead neither hides nor postdates a new one", async () => {
@@ -193,6 +240,20 @@ test("the newest loss report is found after few markers, and after a new beginni
   await putLossReport(ports, "c", reportOf(1));
   expect(await getLossReport(ports, "c")).toEqual(reportOf(1));
 });
+
+/** Makes listings of backups end early and claim to be complete, by default only those of all. */
+function cutOffListings(
+  store: MemoryObjectStore,
+  isListed: (name: string) => boolean,
+  isCutOff = (after?: string): boolean => after === "",
+): void {
+  const list = store.list.bind(store);
+  vi.spyOn(store, "list").mockImplementation(async (prefix, options) => {
+    const page = await list(prefix, options);
+    if (!/^[^/]+\/backups\/$/.test(prefix) || !isCutOff(options.after)) return page;
+    return { objects: page.objects.filter(({ name }) => isListed(name)), hasMore: false };
+  });
+}
 
 const objectsOf = (...names: string[]) => names.map((name) => ({ name, sizeBytes: 0 }));
 

@@ -145,8 +145,8 @@ export class BackupExpiry {
   }
 
   async #summaryOf(entry: BackupEntry): Promise<BackupSummary | null> {
-    if (!entry.hasSummary) return null;
-    if (!entry.hasDocument) return getBackupSummary(this.#context, entry);
+    // A listing that was cut off between a backup's two objects must not make it seem unfinished.
+    if (!entry.hasSummary || !entry.hasDocument) return getBackupSummary(this.#context, entry);
     const summary = this.#summaries.get(entry.id) ?? (await getBackupSummary(this.#context, entry));
     if (summary !== null && !isUnreadable(summary)) this.#summaries.set(entry.id, summary);
     return summary;

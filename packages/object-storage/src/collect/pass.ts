@@ -12,6 +12,7 @@ import {
   callOptionsFor,
   checkIsListed,
   emptyLossReport,
+  findNewestEntry,
   getLossReport,
   listAll,
   type LossReport,
@@ -113,12 +114,11 @@ export class Pass {
 
   async #run(): Promise<PassResult | null> {
     const { memory, isCurrent } = this.#options;
+    // The metadata records no partial backup, and the one that it records may be gone.
+    const recordedAtMs = this.#now.image.remote.state?.backupAtMs ?? null;
+    const newest = await findNewestEntry(this.#context, this.#context.view.clusterId, recordedAtMs);
     const entries = await memory.index.refresh(this.#earlierReport);
-    const { clusterId } = this.#context.view;
-    const createdAtMs = this.#now.image.remote.state?.backupAtMs ?? null;
-    if (createdAtMs !== null) {
-      await checkIsListed(this.#context, { clusterId, createdAtMs }, entries);
-    }
+    if (newest !== undefined) await checkIsListed(this.#context, newest, entries);
     if (entries[0] !== undefined) {
       await revealBackup(this.#context, entries[0]).catch((error: unknown) => this.#onError(error));
     }

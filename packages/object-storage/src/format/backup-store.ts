@@ -51,6 +51,22 @@ export async function listBackupEntries(
 }
 
 /**
+ * Finds the newest backup, including partial and unfinished ones, and passes as few delete markers
+ * as possible. `recordedAtMs` only says where to look first. Rejects with an ObjectStoreError.
+ */
+export async function findNewestEntry(
+  ports: ReadPorts,
+  clusterId: Uuid,
+  recordedAtMs: Millis | null,
+): Promise<BackupEntry | undefined> {
+  const recent =
+    recordedAtMs === null
+      ? []
+      : await listBackupEntries(ports, clusterId, { fromMs: recordedAtMs });
+  return recent.at(-1) ?? (await listBackupEntries(ports, clusterId)).at(-1);
+}
+
+/**
  * Rejects with an ObjectStoreError if `listed` lacks the backup from `createdAtMs` although the
  * store has it. That backup must be older than the listing. Some stores end a listing early after
  * delete markers, and claim that it is complete.
