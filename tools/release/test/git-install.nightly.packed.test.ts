@@ -41,9 +41,11 @@ describe("a project that has installed from git", () => {
   });
 
   test("runs `sordini dev` and the README's first program", async () => {
-    const options = ["--brokers", "1", "--port", String((await freePorts(1))[0])];
+    const [port] = await freePorts(1);
+    const bootstrap = `127.0.0.1:${port}`;
+    const options = ["--brokers", "1", "--port", String(port)];
     await using dev = shell.start("node_modules/.bin/sordini", "dev", ...options);
-    const bootstrap = await dev.printed(/^bootstrap +(\S+)\n/m);
+    await expect.poll(dev.output).toContain("Ctrl-C stops");
     shell.write("orders.ts", readmeProgram("orders.ts").replace("127.0.0.1:9092", bootstrap));
     shell.runCleanly("npx", "--no", "--", "sordini", "-b", bootstrap, "topic", "create", "orders");
     expect(shell.runCleanly("node", "orders.ts")).toBe("pizza\n");

@@ -61,17 +61,14 @@ export class UserShell {
     });
   }
 
-  /** Starts a command that runs until it is disposed. `printed` waits for a match's first group. */
+  /** Starts a command that runs until it is disposed. `output` returns what it has printed. */
   start(command: string, ...args: string[]) {
     const child = spawn(command, args, { cwd: this.#directory, env: this.#environment });
     const closed = once(child, "close");
     let output = "";
     for (const each of [child.stdout, child.stderr]) each.on("data", (data) => (output += data));
     return {
-      async printed(pattern: RegExp): Promise<string> {
-        await expect.poll(() => output).toMatch(pattern);
-        return pattern.exec(output)![1]!;
-      },
+      output: () => output,
       async [Symbol.asyncDispose]() {
         child.kill();
         await closed;
