@@ -1,5 +1,7 @@
 // Every command that Sordini prints for copying is built here, so that no name can become code.
 
+import { utf8Encode } from "./bytes.ts";
+
 /** A command line that is safe to paste into bash or zsh. Only this module can make one. */
 export type CliCommand = string & { readonly isQuoted: true };
 
@@ -72,7 +74,7 @@ function escapeCharacter(character: string): string {
   if (character === "\n") return "\\n";
   // Bash would end the argument at a NUL, and the rest could be the name of something else.
   if (character === "\0") return "\\\\0";
-  const bytes = new TextEncoder().encode(character);
+  const bytes = utf8Encode(character);
   return Array.from(bytes, (byte) => `\\x${byte.toString(16).padStart(2, "0")}`).join("");
 }
 
