@@ -99,6 +99,12 @@ function copyCheckout(directory: string): void {
     const source = join(root, path);
     if (path !== "" && fs.existsSync(source)) fs.cpSync(source, join(directory, path));
   }
+  // The install page uses the copy as a git URL, which needs a commit.
+  const git = (...args: string[]) => execFileSync("git", args, { cwd: directory, stdio: "pipe" });
+  git("init");
+  git("add", "--all");
+  const author = ["-c", "user.name=Sordini", "-c", "user.email=", "-c", "commit.gpgSign=false"];
+  git(...author, "commit", "--quiet", "--no-verify", "--message=Copy the checkout");
 }
 
 /**
