@@ -27,7 +27,7 @@ export const inFlightBytesMax = 4 * inFlightPauseBytes;
 export const decodedBytesMax = 256 << 20;
 /** Once those fill their budget, writes and small requests may take this much more. */
 export const decodedReserveBytes = 64 << 20;
-/** Small requests that may wait, such as fetches, take this much more instead. */
+/** Small requests that may wait, such as fetches, have a separate reserve of this size. */
 export const waitingReserveBytes = 32 << 20;
 /** A request of this size is small. It fits a heartbeat, or a commit for a hundred partitions. */
 export const smallRequestBytesMax = 4 << 10;

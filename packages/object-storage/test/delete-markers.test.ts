@@ -241,7 +241,7 @@ test("the newest loss report is found after few markers, and after a new beginni
   expect(await getLossReport(ports, "c")).toEqual(reportOf(1));
 });
 
-/** Makes listings of backups end early and claim to be complete, by default only those of all. */
+/** Silently truncates listings of backups, by default only those that begin at the start. */
 function cutOffListings(
   store: MemoryObjectStore,
   isListed: (name: string) => boolean,

@@ -15,7 +15,7 @@ export interface DecodedBudgets {
    * that wait would otherwise stop all clients of their principal, and without logins every client.
    */
   readonly decodedReserve: Budget;
-  /** Serves instead the small requests that may wait, so that many of them cannot stop writes. */
+  /** Small requests that may wait use this reserve, so that they cannot fill the one for writes. */
   readonly waitingReserve: Budget;
 }
 

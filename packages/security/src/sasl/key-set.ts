@@ -120,7 +120,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** A timeout is the cause of its error, and a refusal by several addresses has only a code. */
+/** Node reports a timeout in `cause`, and gives only a `code` if every address refuses. */
 function reasonOf(error: unknown): string {
   const { message, cause, code = "" } = error as NodeJS.ErrnoException;
   return cause instanceof Error && cause.message !== "" ? cause.message : message || code;
