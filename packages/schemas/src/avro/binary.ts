@@ -11,6 +11,16 @@ const backslash = 0x5c;
 /** `jsonString` takes the strings of a payload up to this size from one copy of it. */
 const copiedBytesMax = 16 << 10;
 
+/** Up to this length, a loop converts ASCII text faster than a call of the UTF-8 codec does. */
+const shortTextMax = 24;
+/** An array of each short length, in which `asciiText` collects its characters. */
+const characterCodes = Array.from({ length: shortTextMax + 1 }, (_, length) =>
+  Array.from({ length }, () => 0),
+);
+
+/** Converts between a bigint and its two 32-bit halves, because arithmetic on bigints is slow. */
+const halves = new DataView(new ArrayBuffer(8));
+
 export class AvroReader {
   readonly #bytes: Buffer;
   #position = 0;
@@ -28,21 +38,19 @@ export class AvroReader {
 
   /** Reads a zigzag varint. */
   long(): bigint {
-    // Seven bytes fit into a number, and arithmetic on bigints is slow.
-    for (let index = 0, small = 0, factor = 1; index < 7; index++, factor *= 0x80) {
-      const byte = this.#bytes[this.#position + index];
-      if (byte === undefined) break;
-      small += (byte & 0x7f) * factor;
-      if (byte >= 0x80) continue;
-      this.#position += index + 1;
-      return BigInt(small % 2 === 0 ? small / 2 : -(small + 1) / 2);
-    }
-    let zigzag = 0n;
-    for (let shift = 0n; shift < 64n; shift += 7n) {
-      const byte = this.#bytes[this.#position++];
-      if (byte === undefined) throw this.mismatch("it ends too early");
-      zigzag |= BigInt(byte & 0x7f) << shift;
-      if (byte < 0x80 && zigzag >> 64n === 0n) return (zigzag >> 1n) ^ -(zigzag & 1n);
+    let low = 0;
+    let high = 0;
+    for (let shift = 0; shift < 64; shift += 7) {
+      const byte = this.byte();
+      const bits = byte & 0x7f;
+      if (shift < 32) low |= bits << shift;
+      if (shift === 28) high = bits >>> 4;
+      if (shift > 32) high |= bits << (shift - 32);
+      if (byte >= 0x80 || (shift === 63 && bits > 1)) continue;
+      const sign = -(low & 1);
+      halves.setInt32(0, (high >>> 1) ^ sign);
+      halves.setInt32(4, ((low >>> 1) | (high << 31)) ^ sign);
+      return halves.getBigInt64(0);
     }
     throw this.mismatch("a number has more than 64 bits");
   }
@@ -73,6 +81,10 @@ export class AvroReader {
     return this.#bytes[this.#skip(1)] as number;
   }
 
+  float(): number {
+    return this.#bytes.readFloatLE(this.#skip(4));
+  }
+
   double(): number {
     return this.#bytes.readDoubleLE(this.#skip(8));
   }
@@ -97,6 +109,8 @@ export class AvroReader {
   }
 
   #stringFrom(start: number): string {
+    const ascii = asciiText(this.#bytes, start, this.#position - start);
+    if (ascii !== null) return ascii;
     const text = this.#bytes.toString("utf8", start, this.#position);
     // Invalid bytes are decoded as U+FFFD, so most strings need no second pass.
     if (text.includes("\ufffd") && !isUtf8(this.#bytes.subarray(start, this.#position))) {
@@ -121,32 +135,67 @@ export class AvroReader {
   }
 }
 
+/** Returns null unless the bytes are a short ASCII text. */
+function asciiText(bytes: Uint8Array, start: number, length: number): string | null {
+  if (length > shortTextMax) return null;
+  const codes = characterCodes[length] as number[];
+  for (let index = 0; index < length; index++) {
+    const byte = bytes[start + index] as number;
+    if (byte >= 0x80) return null;
+    codes[index] = byte;
+  }
+  return String.fromCharCode(...codes);
+}
+
 export class AvroWriter {
   #buffer = Buffer.allocUnsafe(256);
   /** Lowering the length discards what was written after it. */
   length = 0;
 
-  long(value: bigint | number): void {
-    this.#reserve(10);
-    // Most values have 32 bits, and arithmetic on bigints is slow.
-    const number = Number(value);
-    if ((number | 0) === number) {
-      let small = ((number << 1) ^ (number >> 31)) >>> 0;
-      for (; small > 0x7f; small >>>= 7) this.#buffer[this.length++] = small | 0x80;
-      this.#buffer[this.length++] = small;
-      return;
-    }
-    const signed = BigInt(value);
-    let zigzag = (signed << 1n) ^ (signed >> 63n);
-    for (; zigzag > 0x7fn; zigzag >>= 7n) {
-      this.#buffer[this.length++] = Number(zigzag & 0x7fn) | 0x80;
-    }
-    this.#buffer[this.length++] = Number(zigzag);
+  /** The size of the memory that the writer holds. */
+  get capacityBytes(): number {
+    return this.#buffer.length;
   }
 
-  fixed(bytes: ArrayLike<number>): void {
-    this.#reserve(bytes.length);
-    this.#buffer.set(bytes, this.length);
+  /** Writes a safe integer or a 64-bit bigint as a zigzag varint. */
+  long(value: bigint | number): void {
+    if (typeof value === "number") {
+      this.#zigzag(Math.floor(value / 2 ** 32), value | 0);
+      return;
+    }
+    halves.setBigInt64(0, value);
+    this.#zigzag(halves.getInt32(0), halves.getInt32(4));
+  }
+
+  #zigzag(signedHigh: number, signedLow: number): void {
+    const buffer = this.#reserve(10);
+    const sign = signedHigh >> 31;
+    let high = ((signedHigh << 1) | (signedLow >>> 31)) ^ sign;
+    let low = (signedLow << 1) ^ sign;
+    let end = this.length;
+    while (high !== 0 || low >>> 7 !== 0) {
+      buffer[end++] = low | 0x80;
+      low = (low >>> 7) | (high << 25);
+      high >>>= 7;
+    }
+    buffer[end] = low;
+    this.length = end + 1;
+  }
+
+  boolean(value: boolean): void {
+    this.#reserve(1)[this.length++] = value ? 1 : 0;
+  }
+
+  float(value: number): void {
+    this.length = this.#reserve(4).writeFloatLE(value, this.length);
+  }
+
+  double(value: number): void {
+    this.length = this.#reserve(8).writeDoubleLE(value, this.length);
+  }
+
+  fixed(bytes: Uint8Array): void {
+    this.#reserve(bytes.length).set(bytes, this.length);
     this.length += bytes.length;
   }
 
@@ -156,32 +205,40 @@ export class AvroWriter {
   }
 
   string(text: string): void {
-    const start = this.length;
-    // Most strings are short and ASCII, and copying those is faster than calling the encoder.
-    if (text.length < 64) {
-      this.long(text.length);
-      this.#reserve(text.length);
-      let bits = 0;
-      for (let index = 0; index < text.length; index++) {
-        const code = text.charCodeAt(index);
-        bits |= code;
-        this.#buffer[this.length++] = code;
-      }
-      if (bits < 0x80) return;
-    }
-    this.length = start;
-    this.bytes(Buffer.from(text));
+    if (text.length <= shortTextMax && this.#ascii(text)) return;
+    const sizeBytes = Buffer.byteLength(text);
+    this.long(sizeBytes);
+    this.length += this.#reserve(sizeBytes).write(text, this.length, sizeBytes);
   }
 
+  /** Returns false, and writes nothing, unless the text is ASCII. */
+  #ascii(text: string): boolean {
+    const before = this.length;
+    this.long(text.length);
+    const buffer = this.#reserve(text.length);
+    const start = this.length;
+    let bits = 0;
+    for (let index = 0; index < text.length; index++) {
+      const code = text.charCodeAt(index);
+      bits |= code;
+      buffer[start + index] = code;
+    }
+    this.length = bits < 0x80 ? start + text.length : before;
+    return bits < 0x80;
+  }
+
+  /** Returns a copy that has its own memory, because the writer may be used again. */
   finish(): Uint8Array {
     return new Uint8Array(this.#buffer.subarray(0, this.length));
   }
 
-  #reserve(count: number): void {
+  /** Returns the buffer, with space for `count` more bytes. */
+  #reserve(count: number): Buffer {
     const end = this.length + count;
     if (end > payloadBytesMax) {
       throw new SchemaError(`The encoded value is larger than ${payloadBytesMax} bytes`);
     }
     if (end > this.#buffer.length) this.#buffer = Buffer.concat([this.#buffer], end * 2);
+    return this.#buffer;
   }
 }

@@ -57,7 +57,7 @@ export class Decoder {
       case "long":
         return this.#integer(type);
       case "float":
-        return formatFloat(reader.fixed(4).readFloatLE());
+        return formatFloat(reader.float());
       case "double":
         return formatDouble(reader.double());
       case "string":

@@ -98,7 +98,7 @@ class Encoder {
         return value === null ? null : expected("null", value, context);
       case "boolean":
         if (typeof value !== "boolean") return expected("a boolean", value, context);
-        this.writer.fixed([Number(value)]);
+        this.writer.boolean(value);
         return null;
       case "string":
         if (typeof value !== "string") return expected("a string", value, context);
@@ -142,10 +142,8 @@ class Encoder {
     if (value instanceof JsonNumber && !Number.isFinite(rounded) && !context.isDefault) {
       return expected(`a number in the range of a ${kind}`, value, context);
     }
-    const bytes = Buffer.alloc(kind === "float" ? 4 : 8);
-    if (kind === "float") bytes.writeFloatLE(Number(text));
-    else bytes.writeDoubleLE(Number(text));
-    this.writer.fixed(bytes);
+    if (kind === "float") this.writer.float(Number(text));
+    else this.writer.double(Number(text));
     return null;
   }
 

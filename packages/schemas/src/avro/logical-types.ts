@@ -177,6 +177,11 @@ export function parseScaled(text: string, { precision, scale }: DecimalType): bi
 export function twosComplement(value: bigint, size = 1): Buffer {
   let length = size;
   while (BigInt.asIntN(length * 8, value) !== value) length++;
+  if (length <= 6) {
+    const bytes = Buffer.alloc(length);
+    bytes.writeIntBE(Number(value), 0, length);
+    return bytes;
+  }
   const hex = BigInt.asUintN(length * 8, value).toString(16);
   return Buffer.from(hex.padStart(length * 2, "0"), "hex");
 }

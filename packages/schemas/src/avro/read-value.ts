@@ -78,7 +78,7 @@ export class Input extends AvroReader {
   }
 
   boolean(): boolean {
-    const byte = this.fixed(1)[0] as number;
+    const byte = this.byte();
     if (byte > 1) throw this.mismatch(`${byte} is not a boolean`);
     return byte === 1;
   }
@@ -276,10 +276,11 @@ function decimalReader({ reader, writer, isLossless }: Resolution): Read | null 
 function keepingBranch(read: Read, target: AvroType, branches: readonly AvroType[]): Read {
   const nonNull = branches.filter(({ kind }) => kind !== "null");
   if (nonNull.length < 2 || nonNull.every((branch) => decimalTypeOf(branch) === null)) return read;
+  const union: AvroType = { kind: "union", branches };
   return (input) => {
     const value = read(input);
     if (typeof value !== "string") return value;
-    const written = new Input(avroFromValue({ kind: "union", branches }, value));
+    const written = new Input(avroFromValue(union, value));
     if (written.choose(branches) === target) return value;
     throw new ConversionError(
       "It would be written to another branch of its union, so the key's bytes would change. " +
@@ -333,9 +334,9 @@ function scalarReader({ reader, writer }: Pair): Read {
     case "long":
       return reader.kind === "long" ? (input) => input.long() : (input) => input.number();
     case "float":
-      return (input) => input.fixed(4).readFloatLE();
+      return (input) => input.float();
     case "double":
-      return (input) => input.fixed(8).readDoubleLE();
+      return (input) => input.double();
     case "string":
     case "bytes":
       if (reader.kind === "string") return (input) => input.string();

@@ -61,7 +61,7 @@ function readerOf(type: AvroType, at: Scope): Reader {
     case "long":
       return integerReader(type);
     case "float":
-      return scalar("double", (input) => input.fixed(4).readFloatLE());
+      return scalar("double", (input) => input.float());
     case "double":
       return scalar("double", (input) => input.double());
     case "string":

@@ -1,26 +1,21 @@
-import { types } from "node:util";
-import { bounded, quoted } from "@sordini/base";
-import { describePath, joinPath } from "../field-path.ts";
+import { quoted } from "@sordini/base";
+import { describePath } from "../field-path.ts";
 import { SchemaError, tooDeepError, valueDepthMax } from "../format.ts";
 import { plainSpelling, refusesMisspellings, type Spellings, spellingsOf } from "../spelling.ts";
 import { AvroWriter } from "./binary.ts";
 import { encodeDefault } from "./encode.ts";
+import { type Change, scalarEncoder } from "./scalar-encoders.ts";
 import {
-  dateUnitMsOf,
-  decimalTypeOf,
-  formatDecimal,
-  parseScaled,
-  timeTypeOf,
-  twosComplement,
-} from "./logical-types.ts";
-import {
+  type ArrayType,
   type AvroType,
   branchName,
   type Field,
+  type MapType,
   type RecordType,
   typeNameKey,
   type UnionType,
 } from "./types.ts";
+import { describeValue, inside, type Mismatch, unexpected } from "./value-mismatch.ts";
 
 /**
  * Converts a JavaScript value to Avro's binary encoding. A long is a bigint or a safe integer,
@@ -30,167 +25,154 @@ import {
  * Date, and a decimal may be a string such as "19.99", which is never rounded. Throws SchemaError.
  */
 export function avroFromValue(type: AvroType, value: unknown): Uint8Array {
-  const writer = new ValueWriter();
-  const mismatch = write(type, value, writer);
-  if (mismatch === null && writer.misspelling !== null) throw new SchemaError(writer.misspelling);
-  if (mismatch === null) return writer.finish();
-  const { path, reason } = mismatch;
-  throw new SchemaError(
-    `The value does not match its Avro schema at ${describePath(path)}: ${reason}`,
-  );
+  // A getter of the value may call this function too, so the writer is not idle until the end.
+  const writer = idleWriter ?? new ValueWriter();
+  idleWriter = null;
+  const mismatch = write(encoderOf(type), value, writer);
+  if (mismatch !== undefined) {
+    const { path, reason } = mismatch;
+    throw new SchemaError(
+      `The value does not match its Avro schema at ${describePath(path)}: ${reason}`,
+    );
+  }
+  if (writer.misspelling !== null) throw new SchemaError(writer.misspelling);
+  const payload = writer.finish();
+  writer.length = 0;
+  if (writer.capacityBytes <= idleBytesMax) idleWriter = writer;
+  return payload;
 }
+
+/** The writer of the last successful call. Growing a new one costs more than encoding does. */
+let idleWriter: ValueWriter | null = null;
+const idleBytesMax = 1 << 20;
 
 class ValueWriter extends AvroWriter {
   /** Describes a misspelled field. As a mismatch, it would make a union choose another branch. */
   misspelling: string | null = null;
   /** The number of records, arrays and maps that are being written. */
-  depth = 0;
+  #depth = 0;
+
+  enter(): void {
+    if (++this.#depth > valueDepthMax) throw tooDeepError();
+  }
+
+  leave(): void {
+    this.#depth--;
+  }
 }
 
-interface Mismatch {
-  readonly path: string;
-  readonly reason: string;
+/** Writes the values of one type. It is built once, so that no value has to interpret the type. */
+interface Encoder<Accepted = unknown> {
+  readonly type: AvroType;
+  /**
+   * Returns what `write` needs, or undefined if the value does not fit. It checks the value itself,
+   * but not the fields or items inside it.
+   */
+  accept(value: unknown): Accepted | undefined;
+  /** Returns nothing, or the reason why something inside the value does not fit. */
+  write(accepted: Accepted, writer: ValueWriter): Mismatch | void;
+  changeOf(value: unknown, accepted: Accepted): Change;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const spellingsByRecord = new WeakMap<RecordType, Spellings>();
-const floatBytes = Buffer.alloc(8);
-const defaults = new WeakMap<Field, Uint8Array | null>();
+const encoders = new WeakMap<AvroType, Encoder>();
 
-/**
- * Returns null, or the reason why the value does not fit. `fits` justifies the casts. The functions
- * that recurse leave other work to helpers, so that `valueDepthMax` levels of them fit the stack.
- */
-function write(type: AvroType, value: unknown, writer: ValueWriter): Mismatch | null {
-  if (!fits(type, value)) return unexpected(type, value);
-  if (type.kind === "union") return writeUnion(type, value, writer);
-  if (type.kind !== "record" && type.kind !== "array" && type.kind !== "map") {
-    writeScalar(type, value, writer);
-    return null;
+function encoderOf(type: AvroType): Encoder {
+  let encoder = encoders.get(type);
+  if (encoder === undefined) {
+    encoder = buildEncoder(type);
+    encoders.set(type, encoder);
   }
-  if (++writer.depth > valueDepthMax) throw tooDeepError();
-  const mismatch =
-    type.kind === "record"
-      ? writeRecord(type, value as Fields, writer)
-      : writeBlock(type, value as object, writer);
-  writer.depth--;
-  return mismatch;
+  return encoder;
 }
 
-function unexpected(type: AvroType, value: unknown): Mismatch {
-  return { path: "", reason: `expected ${describeType(type)}, but got ${describeValue(value)}` };
-}
-
-function writeScalar(
-  type: Exclude<AvroType, { kind: "union" | "record" | "array" | "map" }>,
-  value: unknown,
-  writer: ValueWriter,
-): void {
+function buildEncoder(type: AvroType): Encoder {
   switch (type.kind) {
-    case "null":
-      break;
-    case "boolean":
-      writer.fixed([Number(value)]);
-      break;
-    case "int":
-    case "long":
-      writer.long(unitsOfDate(type, value) ?? (value as number | bigint));
-      break;
-    case "float":
-      writer.fixed(floatBytes.subarray(0, floatBytes.writeFloatLE(value as number)));
-      break;
-    case "double":
-      writer.fixed(floatBytes.subarray(0, floatBytes.writeDoubleLE(value as number)));
-      break;
-    case "string":
-      writer.string(value as string);
-      break;
-    case "bytes":
-      writer.bytes(bytesOf(type, value) as Uint8Array);
-      break;
-    case "fixed":
-      writer.fixed(bytesOf(type, value) as Uint8Array);
-      break;
-    case "enum":
-      writer.long(type.symbols.indexOf(value as string));
-      break;
-  }
-}
-
-/** Checks the value itself, but not the fields or items inside it. */
-function fits(type: AvroType, value: unknown): boolean {
-  if (dateUnitMsOf(type) !== null) return unitsOfDate(type, value) !== null;
-  switch (type.kind) {
-    case "null":
-      return value === null;
-    case "boolean":
-      return typeof value === "boolean";
-    case "string":
-      return typeof value === "string" && value.isWellFormed();
-    case "int":
-      return typeof value === "number" && (value | 0) === value;
-    case "long":
-      if (typeof value === "bigint") return BigInt.asIntN(64, value) === value;
-      return Number.isSafeInteger(value);
-    case "float":
-      // A float may round a number, but not to infinity.
-      return (
-        typeof value === "number" && Number.isFinite(Math.fround(value)) === Number.isFinite(value)
-      );
-    case "double":
-      return typeof value === "number";
-    case "bytes":
-      return bytesOf(type, value) !== null;
-    case "fixed":
-      return bytesOf(type, value)?.length === type.size;
-    case "enum":
-      return type.symbols.includes(value as string);
-    case "array":
-      return Array.isArray(value);
-    case "map":
     case "record":
-      // This excludes a Map or a Date, which would be written as if it were empty.
-      return Object.prototype.toString.call(value) === "[object Object]";
+      return recordEncoder(type);
+    case "array":
+      return arrayEncoder(type);
+    case "map":
+      return mapEncoder(type);
     case "union":
-      return type.branches.some((branch) => fits(branch, value));
+      return unionEncoder(type);
+    default: {
+      const { accept, write, changeOf = unchanged } = scalarEncoder(type);
+      return { type, accept, write, changeOf };
+    }
   }
 }
 
-/** Returns the bytes to store, or null. A decimal takes no number, which may already be rounded. */
-function bytesOf(type: AvroType, value: unknown): Uint8Array | null {
-  if (value instanceof Uint8Array) return value;
-  const decimal = decimalTypeOf(type);
-  if (decimal === null || typeof value !== "string") return null;
-  const unscaled = parseScaled(value, decimal);
-  return unscaled === null ? null : twosComplement(unscaled, type.kind === "fixed" ? type.size : 1);
+function unchanged(): Change {
+  return 0;
 }
 
-/** Returns the days or milliseconds to store, or null unless they are read as exactly that time. */
-function unitsOfDate(type: AvroType, value: unknown): number | null {
-  const unitMs = dateUnitMsOf(type);
-  if (unitMs === null) return null;
-  const isCount = typeof value === "number" || typeof value === "bigint";
-  if (!isCount && !types.isDate(value)) return null;
-  const units = isCount ? Number(value) : Number(value) / unitMs;
-  return Number.isInteger(units) && !Number.isNaN(new Date(units * unitMs).getTime())
-    ? units
-    : null;
+/** The functions that recurse leave other work to helpers, so that deep values fit the stack. */
+function write(encoder: Encoder, value: unknown, writer: ValueWriter): Mismatch | void {
+  const accepted = encoder.accept(value);
+  if (accepted === undefined) return unexpected(encoder.type, value);
+  return encoder.write(accepted, writer);
 }
 
-function writeRecord(type: RecordType, value: Fields, writer: ValueWriter): Mismatch | null {
-  let isComplete = true;
-  for (const field of type.fields.values()) {
-    const given = fieldOf(value, field.name);
-    if (given === undefined) isComplete = false;
-    const fallback = given === undefined ? defaultOf(field) : null;
-    if (fallback !== null) writer.fixed(fallback);
-    const mismatch = fallback === null ? write(field.type, given, writer) : null;
-    if (mismatch !== null) return inside(field.name, mismatch);
-  }
-  if (!isComplete && refusesMisspellings()) writer.misspelling ??= findMisspelling(type, value);
-  return null;
+/** This excludes a Map or a Date, which would be written as if it were empty. */
+function acceptObject(value: unknown): Fields | undefined {
+  const isObject = Object.prototype.toString.call(value) === "[object Object]";
+  return isObject ? (value as Fields) : undefined;
 }
+
+interface Member {
+  readonly name: string;
+  readonly field: Field;
+  readonly encoder: Encoder;
+  /** The encoded default, or null if there is no valid one. It is undefined until it is needed. */
+  fallback: Uint8Array | null | undefined;
+}
+
+function recordEncoder(type: RecordType): Encoder<Fields> {
+  // The members are built on first use, because they may refer to this record.
+  let members: readonly Member[] | undefined;
+  return {
+    type,
+    accept: acceptObject,
+    write(value, writer) {
+      members ??= Array.from(type.fields.values(), toMember);
+      writer.enter();
+      let isComplete = true;
+      let mismatch: Mismatch | void = undefined;
+      for (let index = 0; index < members.length && mismatch === undefined; index++) {
+        const member = members[index] as Member;
+        const given = fieldOf(value, member.name);
+        if (given === undefined) isComplete = false;
+        if (given === undefined && writeDefault(member, writer)) continue;
+        mismatch = write(member.encoder, given, writer);
+        if (mismatch !== undefined) mismatch = inside(member.name, mismatch);
+      }
+      writer.leave();
+      if (mismatch !== undefined) return mismatch;
+      if (!isComplete && refusesMisspellings()) writer.misspelling ??= findMisspelling(type, value);
+    },
+    changeOf(_value, fields) {
+      // Losing a field is worse than gaining one.
+      const names = Object.keys(fields);
+      if (names.some((name) => !type.fields.has(name))) return 2;
+      return names.length === type.fields.size ? 0 : 1;
+    },
+  };
+}
+
+function toMember(field: Field): Member {
+  return { name: field.name, field, encoder: encoderOf(field.type), fallback: undefined };
+}
+
+/** Returns false if the field has no valid default. */
+function writeDefault(member: Member, writer: ValueWriter): boolean {
+  if (member.fallback === undefined) member.fallback = encodeDefault(member.field);
+  if (member.fallback !== null) writer.fixed(member.fallback);
+  return member.fallback !== null;
+}
+
+const spellingsByRecord = new WeakMap<RecordType, Spellings>();
 
 function findMisspelling(type: RecordType, value: Fields): string | null {
   for (const key in value) {
@@ -211,140 +193,140 @@ function fieldOf(value: Fields, name: string): unknown {
   return typeof given === "function" && name in Object.prototype ? undefined : given;
 }
 
-function defaultOf(field: Field): Uint8Array | null {
-  if (!defaults.has(field)) defaults.set(field, encodeDefault(field));
-  return defaults.get(field) ?? null;
+function arrayEncoder(type: ArrayType): Encoder<readonly unknown[]> {
+  const encoder = encoderOf(type.items);
+  return {
+    type,
+    accept: (value) => (Array.isArray(value) ? value : undefined),
+    write(items, writer) {
+      // The count is read once, because an item's getter could change it after it is written.
+      const count = items.length;
+      writer.enter();
+      if (count > 0) writer.long(count);
+      for (let index = 0; index < count; index++) {
+        const mismatch = write(encoder, items[index], writer);
+        if (mismatch === undefined) continue;
+        writer.leave();
+        return inside(`[${index}]`, mismatch);
+      }
+      writer.long(0);
+      writer.leave();
+    },
+    changeOf: unchanged,
+  };
 }
 
-/** Writes the items of an array, whose keys are numbers, or the entries of a map. */
-function writeBlock(
-  block: Extract<AvroType, { kind: "array" | "map" }>,
-  content: object,
-  writer: ValueWriter,
-): Mismatch | null {
-  const type = block.kind === "array" ? block.items : block.values;
-  const entries: readonly [number | string, unknown][] =
-    block.kind === "array" ? [...(content as unknown[]).entries()] : Object.entries(content);
-  if (entries.length > 0) writer.long(entries.length);
-  for (const [key, value] of entries) {
-    if (typeof key === "string") {
-      if (!key.isWellFormed()) return { path: "", reason: `a key is ${describeValue(key)}` };
-      writer.string(key);
-    }
-    const mismatch = write(type, value, writer);
-    if (mismatch !== null) return inside(typeof key === "string" ? key : `[${key}]`, mismatch);
-  }
-  writer.long(0);
-  return null;
+function mapEncoder(type: MapType): Encoder<Fields> {
+  const encoder = encoderOf(type.values);
+  return {
+    type,
+    accept: acceptObject,
+    write(entries, writer) {
+      const keys = Object.keys(entries);
+      writer.enter();
+      if (keys.length > 0) writer.long(keys.length);
+      for (let index = 0; index < keys.length; index++) {
+        const key = keys[index] as string;
+        if (!key.isWellFormed()) {
+          writer.leave();
+          return { path: "", reason: `a key is ${describeValue(key)}` };
+        }
+        writer.string(key);
+        const mismatch = write(encoder, entries[key], writer);
+        if (mismatch === undefined) continue;
+        writer.leave();
+        return inside(key, mismatch);
+      }
+      writer.long(0);
+      writer.leave();
+    },
+    changeOf: unchanged,
+  };
+}
+
+interface Branch {
+  readonly encoder: Encoder;
+  readonly position: number;
+}
+
+/** A branch that accepts a value. The candidates of a value form a list, with the best first. */
+interface Candidate {
+  readonly branch: Branch;
+  readonly accepted: unknown;
+  /** It is computed only if there is more than one candidate. */
+  change: Change | undefined;
+  next: Candidate | undefined;
 }
 
 /** Uses the branch that the value names, or else the first of those that change it the least. */
-function writeUnion({ branches }: UnionType, value: unknown, writer: ValueWriter): Mismatch | null {
-  const candidates = candidatesOf(branches, value);
-  const { length: start, misspelling } = writer;
-  let first: Mismatch | null = null;
-  for (let index = 0; index < candidates.length; index++) {
-    const branch = candidates[index] as AvroType;
-    writer.length = start;
-    writer.misspelling = misspelling;
-    writer.long(branches.indexOf(branch));
-    const mismatch = write(branch, value, writer);
-    if (mismatch === null) {
-      if (branch.kind === "record") checkUnambiguous(branch, value, candidates.slice(index + 1));
-      return null;
-    }
-    first ??= mismatch;
-  }
-  return first;
+function unionEncoder(type: UnionType): Encoder<Candidate> {
+  const branches = type.branches.map((each, position) => ({ encoder: encoderOf(each), position }));
+  const records = branches.filter(({ encoder }) => encoder.type.kind === "record");
+  const byName = Map.groupBy(records, ({ encoder }): unknown => branchName(encoder.type));
+  return {
+    type,
+    accept(value) {
+      const named = byName.size > 0 ? byName.get((value as Fields | null)?.[typeNameKey]) : null;
+      return (named && candidatesOf(named, value)) ?? candidatesOf(branches, value);
+    },
+    write(best, writer) {
+      const { length: start, misspelling } = writer;
+      let first: Mismatch | undefined;
+      for (let each: Candidate | undefined = best; each !== undefined; each = each.next) {
+        writer.length = start;
+        writer.misspelling = misspelling;
+        writer.long(each.branch.position);
+        const mismatch = each.branch.encoder.write(each.accepted, writer);
+        if (mismatch === undefined) return checkUnambiguous(each);
+        first ??= mismatch;
+      }
+      return first;
+    },
+    changeOf: unchanged,
+  };
 }
 
-function candidatesOf(branches: readonly AvroType[], value: unknown): AvroType[] {
-  const fitting = branches.filter((branch) => fits(branch, value));
-  const named = fitting.find(
-    (branch) => branch.kind === "record" && branch.name === (value as Fields)[typeNameKey],
-  );
-  if (named !== undefined) return [named];
-  return fitting.sort((a, b) => changeOf(a, value) - changeOf(b, value));
+function candidatesOf(branches: readonly Branch[], value: unknown): Candidate | undefined {
+  let best: Candidate | undefined;
+  // Going backwards puts each branch before the later ones that are as good.
+  for (let index = branches.length - 1; index >= 0; index--) {
+    const branch = branches[index] as Branch;
+    const accepted = branch.encoder.accept(value);
+    if (accepted === undefined) continue;
+    best = inserted({ branch, accepted, change: undefined, next: undefined }, best, value);
+  }
+  return best;
+}
+
+/** Returns the list with the candidate in it, after those that change the value less. */
+function inserted(candidate: Candidate, list: Candidate | undefined, value: unknown): Candidate {
+  let previous: Candidate | undefined;
+  let next = list;
+  while (next !== undefined && changeOf(next, value) < changeOf(candidate, value)) {
+    previous = next;
+    next = next.next;
+  }
+  candidate.next = next;
+  if (previous === undefined) return candidate;
+  previous.next = candidate;
+  return list as Candidate;
+}
+
+function changeOf(candidate: Candidate, value: unknown): Change {
+  candidate.change ??= candidate.branch.encoder.changeOf(value, candidate.accepted);
+  return candidate.change;
 }
 
 /** Throws, because a guess could store one kind of event as another that has the same fields. */
-function checkUnambiguous(chosen: RecordType, value: unknown, others: readonly AvroType[]): void {
-  const rival = others.find(
-    (other) =>
-      other.kind === "record" &&
-      changeOf(other, value) === changeOf(chosen, value) &&
-      write(other, value, new ValueWriter()) === null,
-  );
-  if (rival === undefined) return;
-  throw new SchemaError(
-    `A value fits both ${chosen.name} and ${branchName(rival)} in a union of its Avro schema. ` +
-      `Set its property ${typeNameKey} to one of these names.`,
-  );
-}
-
-/** Ranks how much a branch would change a value. Losing a field is worse than gaining one. */
-function changeOf(type: AvroType, value: unknown): 0 | 1 | 2 {
-  if (dateUnitMsOf(type) !== null) return types.isDate(value) ? 0 : 2;
-  const decimal = decimalTypeOf(type);
-  if (decimal !== null) {
-    return formatDecimal(Buffer.from(bytesOf(type, value) as Uint8Array), decimal) === value
-      ? 0
-      : 1;
+function checkUnambiguous({ branch, change, next }: Candidate): void {
+  const chosen = branch.encoder.type;
+  for (let rival = next; rival !== undefined && rival.change === change; rival = rival.next) {
+    const { encoder } = rival.branch;
+    if (chosen.kind !== "record" || encoder.type.kind !== "record") continue;
+    if (encoder.write(rival.accepted, new ValueWriter()) !== undefined) continue;
+    throw new SchemaError(
+      `A value fits both ${chosen.name} and ${encoder.type.name} in a union of its Avro schema. ` +
+        `Set its property ${typeNameKey} to one of these names.`,
+    );
   }
-  if (type.kind === "long") return typeof value === "number" ? 1 : 0;
-  if (type.kind === "float") return Math.fround(value as number) === value ? 0 : 2;
-  if (type.kind !== "record") return 0;
-  const names = Object.keys(value as Fields);
-  if (names.some((name) => !type.fields.has(name))) return 2;
-  return names.length === type.fields.size ? 0 : 1;
-}
-
-function inside(step: string, { path, reason }: Mismatch): Mismatch {
-  return { path: joinPath(step, path), reason };
-}
-
-function describeType(type: AvroType): string {
-  const unitMs = dateUnitMsOf(type);
-  if (unitMs === 1) return "a valid Date, or its milliseconds since 1970";
-  if (unitMs !== null) return "a Date at midnight UTC, or its days since 1970";
-  const decimal = describeDecimal(type);
-  if (decimal !== null) return decimal;
-  const hint = timeTypeOf(type) === null ? "" : " (only date and timestamp-millis take a Date)";
-  switch (type.kind) {
-    case "int":
-      return `a 32-bit integer${hint}`;
-    case "long":
-      return `a 64-bit bigint or a safe integer${hint}`;
-    case "bytes":
-      return "a Uint8Array";
-    case "fixed":
-      return `a Uint8Array of ${type.size} bytes`;
-    case "enum":
-      return `one of ${bounded(type.symbols.join(", "))}`;
-    case "union": {
-      const names = type.branches.map((branch) => describeDecimal(branch) ?? branchName(branch));
-      return `one of the types ${bounded(names.join(", "))}`;
-    }
-    case "map":
-    case "record":
-      return "an object";
-    default:
-      return `the type ${type.kind}`;
-  }
-}
-
-function describeDecimal(type: AvroType): string | null {
-  const decimal = decimalTypeOf(type);
-  if (decimal === null) return null;
-  const size = type.kind === "fixed" ? `, that fits into ${type.size} bytes` : "";
-  const { precision, scale } = decimal;
-  return `a decimal string of up to ${precision} digits, ${scale} after the point${size}`;
-}
-
-function describeValue(value: unknown): string {
-  if (typeof value === "string") {
-    return value.isWellFormed() ? quoted(value) : "a string with a lone surrogate";
-  }
-  if (typeof value !== "object" || value === null) return bounded(String(value));
-  return `an instance of ${value.constructor?.name ?? "Object"}`;
 }
