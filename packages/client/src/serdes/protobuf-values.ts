@@ -18,36 +18,87 @@ import { formatValue } from "../options.ts";
 type Properties = Readonly<Record<string, unknown>>;
 
 /**
- * Returns a new message with the value's fields, including its unknown ones. Throws if a field, at
- * any depth, would not be read back as it is.
+ * Returns a message for `toBinary` with the value's fields, including its unknown ones. Throws if a
+ * field, at any depth, would not be read back as it is.
  *
  * protobuf-es takes every object with a `$typeName` for complete, and would write a missing string
  * as "undefined". But such an object may have been modified, or stored under an older schema.
  */
-export function toMessage(message: DescMessage, value: unknown, depth = 1): Message {
-  if (depth > valueDepthMax) throw tooDeepError();
-  checkType(message, value);
-  const result: Message & Record<string, unknown> = create(message);
-  let isComplete = true;
-  for (const field of message.fields) {
-    if (value[(field.oneof ?? field).localName] === undefined) isComplete = false;
-    else if (field.oneof === undefined && isGiven(field, value)) {
-      result[field.localName] = toField(field, value[field.localName], depth);
+export function toMessage(message: DescMessage, value: unknown): Message {
+  checkType(message.typeName, value);
+  return converterOf(message)(value, 1);
+}
+
+/** Checks a part of a value and returns its copy. `depth` counts the messages around the part. */
+type Converter<Input = unknown, Output = unknown> = (input: Input, depth: number) => Output;
+
+/** What a message needs to know of a field. Reading a descriptor for each value would be slow. */
+interface Member {
+  readonly field: DescField;
+  /** The property of the field, or of its oneof. */
+  readonly localName: string;
+  readonly isInOneof: boolean;
+  readonly hasPresence: boolean;
+  /** What `toBinary` takes for an unset field. All messages share it, and none changes it. */
+  readonly unset: unknown;
+  readonly convert: Converter;
+}
+
+const converters = new WeakMap<DescMessage, Converter<Properties, Message>>();
+
+function converterOf(message: DescMessage): Converter<Properties, Message> {
+  let convert = converters.get(message);
+  if (convert === undefined) {
+    convert = messageConverter(message);
+    converters.set(message, convert);
+  }
+  return convert;
+}
+
+function messageConverter(message: DescMessage): Converter<Properties, Message> {
+  const { typeName, oneofs } = message;
+  const empty: Properties = { ...create(message) };
+  const members = message.fields.map((field): Member => {
+    const { localName } = field.oneof ?? field;
+    return {
+      field,
+      localName,
+      isInOneof: field.oneof !== undefined,
+      hasPresence: field.presence !== FeatureSet_FieldPresence.IMPLICIT,
+      unset: Object.hasOwn(empty, localName) ? empty[localName] : undefined,
+      convert: fieldConverter(field),
+    };
+  });
+  const choices = oneofs.map((oneof) => ({
+    localName: oneof.localName,
+    convert: oneofConverter(oneof),
+  }));
+  return (value, depth) => {
+    if (depth > valueDepthMax) throw tooDeepError();
+    const result: Message & Record<string, unknown> = { $typeName: typeName };
+    let isComplete = true;
+    for (let at = 0; at < members.length; at++) {
+      const member = members[at] as Member;
+      const content = value[member.localName];
+      if (content === undefined) isComplete = false;
+      if (member.isInOneof) continue;
+      const part = isGiven(member, content, value) ? member.convert(content, depth) : member.unset;
+      if (part !== undefined) result[member.localName] = part;
     }
-  }
-  if (!isComplete) refuseMisspelled(message, value);
-  for (const oneof of message.oneofs) {
-    result[oneof.localName] = toOneof(oneof, value[oneof.localName] ?? {}, depth);
-  }
-  const { $typeName, $unknown } = value as Partial<Message>;
-  if ($typeName !== undefined && $unknown !== undefined) {
-    result.$unknown = $unknown.filter(({ no }) => !isReplaced(message, no, value));
-  }
-  return result;
+    if (!isComplete) refuseMisspelled(message, value);
+    for (const { localName, convert } of choices) {
+      result[localName] = convert(value[localName] ?? {}, depth);
+    }
+    const { $typeName, $unknown } = value as Partial<Message>;
+    if ($typeName !== undefined && $unknown !== undefined) {
+      result.$unknown = $unknown.filter(({ no }) => !isReplaced(members, no, value));
+    }
+    return result;
+  };
 }
 
 function checkType(
-  { typeName }: DescMessage,
+  typeName: string,
   value: unknown,
   holder?: DescField,
 ): asserts value is Properties {
@@ -62,24 +113,26 @@ function checkType(
   throw new SchemaError(`${start} a ${typeName} object, got ${formatValue(value)}${hint}`);
 }
 
-function isGiven({ localName, oneof, presence }: DescField, value: Properties): boolean {
-  if (oneof !== undefined) return (value[oneof.localName] as Properties | null)?.case !== undefined;
-  if (value[localName] === undefined || value[localName] === null) return false;
+/** `content` is the member's property in `value`. */
+function isGiven(member: Member, content: unknown, value: Properties): boolean {
+  if (content === undefined || content === null) return false;
+  if (member.isInOneof) return (content as Properties).case !== undefined;
   // A decoded proto2 message inherits the defaults of its unset fields, which must stay unset.
-  const mayInherit = "$typeName" in value && presence !== FeatureSet_FieldPresence.IMPLICIT;
-  return !mayInherit || Object.hasOwn(value, localName);
+  const mayInherit = member.hasPresence && "$typeName" in value;
+  return !mayInherit || Object.hasOwn(value, member.localName);
 }
 
 /**
  * A stored message may hold a field as unknown that the schema has gained since. Unknown fields are
  * written last, so its old content would win over the value that the application has set.
  */
-function isReplaced(message: DescMessage, number: number, value: Properties): boolean {
-  const field = message.fields.find((each) => each.number === number);
-  if (field === undefined) return false;
+function isReplaced(members: readonly Member[], number: number, value: Properties): boolean {
+  const member = members.find((each) => each.field.number === number);
+  if (member === undefined) return false;
+  const { field, localName } = member;
   // A list of a closed enum keeps the numbers that the enum lacks among the unknown fields.
   if (field.fieldKind !== "enum" && field.enum?.open === false) return false;
-  return isGiven(field, value);
+  return isGiven(member, value[localName], value);
 }
 
 function isMissing(member: DescField | DescOneof, value: Properties): boolean {
@@ -124,51 +177,67 @@ function refuseMisspelled(message: DescMessage, value: Properties): void {
   }
 }
 
-function toOneof(oneof: DescOneof, content: unknown, depth: number): Properties {
-  if (isRecord(content)) {
-    const field = oneof.fields.find(({ localName }) => localName === content.case);
-    if (field !== undefined)
-      return { case: content.case, value: toItem(field, content.value, depth) };
-    if (Object.values(content).every((item) => item === undefined)) return { case: undefined };
-  }
-  const cases = oneof.fields.map(({ localName }) => `"${localName}"`).join(" | ");
-  throw mismatch(oneof, `{ case: ${cases}, value }`, content);
+function oneofConverter(oneof: DescOneof): Converter {
+  const byCase = new Map<unknown, Converter>();
+  for (const field of oneof.fields.toReversed()) byCase.set(field.localName, itemConverter(field));
+  return (content, depth) => {
+    if (isRecord(content)) {
+      const convert = byCase.get(content.case);
+      if (convert) return { case: content.case, value: convert(content.value, depth) };
+      if (Object.values(content).every((item) => item === undefined)) return { case: undefined };
+    }
+    const cases = oneof.fields.map(({ localName }) => `"${localName}"`).join(" | ");
+    throw mismatch(oneof, `{ case: ${cases}, value }`, content);
+  };
 }
 
-function toField(field: DescField, content: unknown, depth: number): unknown {
+function fieldConverter(field: DescField): Converter {
+  const convert = itemConverter(field);
   if (field.fieldKind === "list") {
-    if (!Array.isArray(content)) throw mismatch(field, "an array", content);
-    // With callbacks, `valueDepthMax` levels would nearly fill the stack.
-    const items = [];
-    for (let at = 0; at < content.length; at++) items.push(toItem(field, content[at], depth));
-    return items;
+    return (content, depth) => {
+      if (!Array.isArray(content)) throw mismatch(field, "an array", content);
+      // With callbacks, `valueDepthMax` levels would nearly fill the stack.
+      const items = [];
+      for (let at = 0; at < content.length; at++) items.push(convert(content[at], depth));
+      return items;
+    };
   }
-  if (field.fieldKind !== "map") return toItem(field, content, depth);
-  if (!isRecord(content)) throw mismatch(field, "a plain object", content);
-  const entries = Object.entries(content);
-  for (const entry of entries) {
-    const key = entry[0];
-    if (!isMapKey(field.mapKey, key)) throw mismatch(field, `${nameOf(field.mapKey)} keys`, key);
-    entry[1] = toItem(field, entry[1], depth);
-  }
-  return Object.fromEntries(entries);
+  if (field.fieldKind !== "map") return convert;
+  const { mapKey } = field;
+  return (content, depth) => {
+    if (!isRecord(content)) throw mismatch(field, "a plain object", content);
+    const entries = { ...content };
+    for (const key of Object.keys(entries)) {
+      if (!isMapKey(mapKey, key)) throw mismatch(field, `${nameOf(mapKey)} keys`, key);
+      // Because the copy has all keys as its own, even `__proto__` is safe to assign.
+      entries[key] = convert(entries[key], depth);
+    }
+    return entries;
+  };
 }
 
-function toItem(field: DescField, item: unknown, depth: number): unknown {
+function itemConverter(field: DescField): Converter {
   const { message, parent } = field;
-  if (message === undefined) return checkedScalar(field, field.scalar ?? ScalarType.INT32, item);
+  if (message === undefined) return scalarConverter(field, field.scalar ?? ScalarType.INT32);
+  const { typeName } = message;
   // protobuf-es represents a wrapper as its value, and a Struct as JSON.
   const isWrapper = message.file.name === "google/protobuf/wrappers";
   if (isWrapper && field.fieldKind === "message" && field.oneof === undefined) {
-    return checkedScalar(field, message.fields[0]?.scalar as ScalarType, item);
+    return scalarConverter(field, message.fields[0]?.scalar as ScalarType);
   }
-  if (
-    message.typeName !== "google.protobuf.Struct" ||
-    parent.typeName === "google.protobuf.Value"
-  ) {
-    checkType(message, item, field);
-    return toMessage(message, item, depth + 1);
+  if (typeName === "google.protobuf.Struct" && parent.typeName !== "google.protobuf.Value") {
+    return (item, depth) => checkedStruct(field, item, depth);
   }
+  // The converter is built on first use, because its message may contain this field.
+  let convert: Converter<Properties> | undefined;
+  return (item, depth) => {
+    checkType(typeName, item, field);
+    convert ??= converterOf(message);
+    return convert(item, depth + 1);
+  };
+}
+
+function checkedStruct(field: DescField, item: unknown, depth: number): unknown {
   // Each level of JSON is stored as two messages: a Struct or ListValue, and a Value.
   if (isDeeperThan(item, Math.floor((valueDepthMax - depth) / 2))) throw tooDeepError();
   refuseChange(findNonJson(item, Number.isFinite));
@@ -178,11 +247,13 @@ function toItem(field: DescField, item: unknown, depth: number): unknown {
   return item;
 }
 
-function checkedScalar(field: DescField, type: ScalarType, value: unknown): unknown {
-  if (isScalar(type, value)) return value;
-  const isString = type === ScalarType.STRING;
-  const expected = isString ? "a string without lone surrogates" : `the type ${nameOf(type)}`;
-  throw mismatch(field, expected, value);
+function scalarConverter(field: DescField, type: ScalarType): Converter {
+  return (value) => {
+    if (isScalar(type, value)) return value;
+    const isString = type === ScalarType.STRING;
+    const expected = isString ? "a string without lone surrogates" : `the type ${nameOf(type)}`;
+    throw mismatch(field, expected, value);
+  };
 }
 
 const integerText = /^(0|-?[1-9]\d*)$/;

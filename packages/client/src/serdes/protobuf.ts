@@ -146,10 +146,18 @@ function fromGenerated(message: DescMessage, options: ProtobufOptions): LocalMes
 /** Protobuf would decode almost any message as any other, so the writer's type name must match. */
 function readerOf(writer: IndexedFile, own: DescMessage): (payload: Uint8Array) => Message {
   const decode = explainingOverflow(exactDecoder(own));
+  // Resolving an index path takes as long as decoding a small message, and records repeat theirs.
+  let knownPath: readonly number[] = [];
   return (payload) => {
+    if (knownPath.length > 0 && knownPath.every((byte, at) => payload[at] === byte)) {
+      return decode(payload.subarray(knownPath.length));
+    }
     const { message, body } = readIndexPath(writer, payload);
-    if (message.typeName === own.typeName) return decode(body);
-    throw new SchemaError(`Expected a ${own.typeName}, but the record has a ${message.typeName}`);
+    if (message.typeName !== own.typeName) {
+      throw new SchemaError(`Expected a ${own.typeName}, but the record has a ${message.typeName}`);
+    }
+    knownPath = [...payload.subarray(0, payload.length - body.length)];
+    return decode(body);
   };
 }
 
