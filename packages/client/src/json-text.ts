@@ -2,6 +2,8 @@
 import { bounded, quoted } from "@sordini/base";
 import { jsonDepthMax } from "@sordini/schemas/format";
 import { SerializationError } from "./errors.ts";
+import { stringifyWithBigints } from "./json-bigints.ts";
+import { findLargeNumbers, isLargeNumber } from "./json-numbers.ts";
 
 type Properties = Readonly<Record<string, unknown>>;
 
@@ -85,7 +87,8 @@ export function hasSameContent(value: unknown, other: unknown, depth = 0): boole
   for (const key in value) {
     const part = (other as Properties)[key];
     if (part === undefined && !(key in other)) return false;
-    if (!hasSameContent((value as Properties)[key], part, depth + 1)) return false;
+    const own = (value as Properties)[key];
+    if (own !== part && !hasSameContent(own, part, depth + 1)) return false;
     surplus--;
   }
   for (const _ in other) surplus++;
@@ -103,8 +106,9 @@ export function findChangedType(sent: unknown, received: unknown): Change | null
     return { path: [], value: sent };
   }
   if (hasToJson(sent)) return null;
-  for (const [key, item] of Object.entries(sent)) {
-    const change = findChangedType(item, (received as Properties)[key]);
+  for (const key in sent) {
+    if (!Object.prototype.hasOwnProperty.call(sent, key)) continue;
+    const change = findChangedType((sent as Properties)[key], (received as Properties)[key]);
     if (change !== null) return inside(key, change);
   }
   return null;
@@ -136,16 +140,30 @@ export function findDifference(
   // A transform may return a circular structure.
   if (ancestors.includes(value)) return null;
   ancestors.push(value);
-  for (const key of Object.keys(value)) {
-    const change = findDifference(
-      (value as Properties)[key],
-      (other as Properties)[key],
-      ancestors,
-    );
-    if (change !== null) return inside(key, change);
+  const parts = value as Properties;
+  const others = other as Properties;
+  if (hasOnlyItems(value)) {
+    for (let index = 0; index < value.length; index++) {
+      if (parts[index] === others[index]) continue;
+      const change = findDifference(parts[index], others[index], ancestors);
+      if (change !== null) return inside(index, change);
+    }
+  } else {
+    for (const key in parts) {
+      const part = parts[key];
+      const counterpart = others[key];
+      if (part === counterpart || !Object.hasOwn(parts, key)) continue;
+      const change = findDifference(part, counterpart, ancestors);
+      if (change !== null) return inside(key, change);
+    }
   }
   ancestors.pop();
   return null;
+}
+
+/** Such an array needs no list of its keys, which would convert each index to a string. */
+function hasOnlyItems(value: object): value is readonly unknown[] {
+  return Array.isArray(value) && Object.values(value).length === value.length;
 }
 
 function inside(step: string | number, { path, value }: Change): Change {
@@ -169,8 +187,7 @@ export function hasToJson(value: unknown): boolean {
 export function storedFormOf(value: unknown): unknown {
   const text: string | undefined = stringifyWithBigints(value);
   if (text === undefined) return undefined;
-  const parsed = parseJson(text);
-  return hasLargeNumber(parsed) ? parseWithBigints(text) : parsed;
+  return parseExactJson(text);
 }
 
 /** Throws SerializationError for a change, and says how to avoid it. */
@@ -198,17 +215,6 @@ function describeAt(path: Change["path"]): string {
   return path.length === 0 ? "" : ` at ${quoted(path.join("."))}`;
 }
 
-/** Like JSON.stringify, but writes a bigint as an integer. */
-export function stringifyWithBigints(value: unknown): string {
-  // TypeScript's libraries lack this function, which Node has had since version 21.
-  const { rawJSON } = JSON as unknown as { rawJSON: (text: string) => unknown };
-  return JSON.stringify(value, function (this: Properties, key, item: unknown) {
-    // Some applications define a BigInt.prototype.toJSON, which may have rounded the item already.
-    const exact = typeof item === "number" ? this[key] : item;
-    return typeof exact === "bigint" ? rawJSON(String(exact)) : item;
-  });
-}
-
 /** Like JSON.parse, but throws SerializationError. It may round large numbers. */
 export function parseJson(text: string): unknown {
   try {
@@ -223,8 +229,7 @@ export function parseJson(text: string): unknown {
  * the whole value, and throws SerializationError if that is too deep for the steps that follow.
  */
 export function hasLargeNumber(value: unknown, depth = 0): boolean {
-  if (typeof value === "number") return Math.abs(value) > Number.MAX_SAFE_INTEGER;
-  if (typeof value !== "object" || value === null) return false;
+  if (typeof value !== "object" || value === null) return isLargeNumber(value);
   checkDepth(depth);
   let isFound = false;
   if (Array.isArray(value)) {
@@ -236,36 +241,66 @@ export function hasLargeNumber(value: unknown, depth = 0): boolean {
   return isFound;
 }
 
-/** Parses valid JSON, with the integers beyond 2^53 - 1 as bigints. */
-export function parseWithBigints(text: string): unknown {
-  return parseLargeIntegers(text, BigInt);
+/**
+ * Parses JSON, with the integers beyond 2^53 - 1 as bigints. `check` gets them as the nearest
+ * numbers instead, because a JSON Schema validator does not take a bigint for an integer.
+ */
+export function parseExactJson(text: string, check?: (value: unknown) => void): unknown {
+  const value = parseJson(text);
+  if (hasLargeNumber(value)) return restoreBigints(value, text, check);
+  check?.(value);
+  return value;
+}
+
+/**
+ * Changes what JSON.parse has made of `text`, so that its integers beyond 2^53 - 1 are bigints, and
+ * returns it. `check` gets the value before that. Throws SerializationError for an infinite number.
+ */
+export function restoreBigints(
+  parsed: unknown,
+  text: string,
+  check?: (value: unknown) => void,
+): unknown {
+  const root: [unknown] = [parsed];
+  const numbers = findLargeNumbers(text, root);
+  if (numbers.some(({ parent, key }) => !Number.isFinite(parent[key]))) {
+    const source = firstLargeNumber(text, (each) => !Number.isFinite(Number(each))) as string;
+    throw new SerializationError(`the number ${describeNumber(source, text)} is too large`);
+  }
+  check?.(parsed);
+  for (const { parent, key, source } of numbers) {
+    const digits = digitsOf(source);
+    parent[key] = digits === undefined ? Number(source) : BigInt(digits);
+  }
+  return root[0];
 }
 
 /** Throws SerializationError if valid JSON has an integer whose digits a number would not keep. */
 export function refuseRounding(text: string): void {
-  parseLargeIntegers(text, (digits, source) => {
-    if (String(Number(digits)) === digits) return;
-    throw new SerializationError(
-      `the integer ${describeNumber(source, text)} would be rounded. ` +
-        "Declare its field as z.coerce.bigint(), or leave it out of the schema.",
-    );
+  const source = firstLargeNumber(text, (each) => {
+    const digits = digitsOf(each);
+    return digits !== undefined && String(Number(digits)) !== digits;
   });
+  if (source === undefined) return;
+  throw new SerializationError(
+    `the integer ${describeNumber(source, text)} would be rounded. ` +
+      "Declare its field as z.coerce.bigint(), or leave it out of the schema.",
+  );
 }
 
-function parseLargeIntegers(
-  text: string,
-  convert: (digits: string, source: string) => unknown,
-): unknown {
-  return JSON.parse(text, (_key, value: unknown, context?: { source: string }) => {
-    if (typeof value !== "number" || !hasLargeNumber(value)) return value;
-    if (context === undefined || !Number.isFinite(value)) {
-      throw new SerializationError(
-        `the number ${describeNumber(context?.source ?? `${value}`, text)} is too large`,
-      );
-    }
-    const digits = /^(-?\d+)(?:\.0+)?$/.exec(context.source)?.[1];
-    return digits === undefined ? value : convert(digits, context.source);
+/** Returns undefined unless a number is written as an integer, which may end in ".0". */
+function digitsOf(source: string): string | undefined {
+  return /^(-?\d+)(?:\.0+)?$/.exec(source)?.[1];
+}
+
+/** Returns the source text of the first large number in the parsed value that passes a test. */
+function firstLargeNumber(text: string, test: (source: string) => boolean): string | undefined {
+  let first: string | undefined;
+  JSON.parse(text, (_key, value: unknown, context?: { source: string }) => {
+    if (isLargeNumber(value) && context && test(context.source)) first ??= context.source;
+    return value;
   });
+  return first;
 }
 
 /** Returns a number's source text with its path, which JSON.parse does not give to a reviver. */

@@ -2,6 +2,7 @@ import { utf8DecodeExact } from "@sordini/base";
 import { isDeeperThan, isStackOverflow, nestingDepthMax } from "@sordini/schemas/format";
 import { readFrame } from "@sordini/schemas/wire";
 import { SerializationError } from "./errors.ts";
+import { stringifyWithBigints } from "./json-bigints.ts";
 import {
   findChangedType,
   findDifference,
@@ -10,11 +11,11 @@ import {
   hasSameContent,
   hasToJson,
   isPlainJson,
+  parseExactJson,
   parseJson,
-  parseWithBigints,
   refuseChange,
   refuseRounding,
-  stringifyWithBigints,
+  restoreBigints,
 } from "./json-text.ts";
 import { loneSurrogateProblem } from "./options.ts";
 import { type SchemaRunner, withDefaults } from "./serdes/defaults.ts";
@@ -121,6 +122,8 @@ function toJson(value: unknown): string {
       hasBigint = true;
       return true;
     }
+    // Formatting a Date takes longer than all other work on a small record.
+    if (isStandardDate(part) && !Number.isNaN(part.getTime())) return true;
     // The `toJSON` of a Buffer returns an array of numbers, and that of an invalid Date null.
     if (!hasToJson(part) || part instanceof Uint8Array) return Number.isFinite(part);
     const converted = (part as { toJSON(): unknown }).toJSON();
@@ -131,10 +134,18 @@ function toJson(value: unknown): string {
   return hasBigint ? stringifyWithBigints(value) : JSON.stringify(value);
 }
 
+const { toJSON, toISOString } = Date.prototype as Record<"toJSON" | "toISOString", unknown>;
+
+/** Returns whether a value is a Date that JSON.stringify writes in the usual way. */
+function isStandardDate(value: unknown): value is Date {
+  return value instanceof Date && value.toJSON === toJSON && value.toISOString === toISOString;
+}
+
 /** Returns whether a value is a bigint that `fromJson` would read back as one. */
 function isLargeBigint(value: unknown): boolean {
   if (typeof value !== "bigint") return false;
-  return Number.isFinite(Number(value)) && !Number.isSafeInteger(Number(value));
+  const rounded = Number(value);
+  return Number.isFinite(rounded) && !Number.isSafeInteger(rounded);
 }
 
 function jsonTextOf(bytes: Uint8Array): string {
@@ -149,16 +160,9 @@ function fromJson(bytes: Uint8Array): unknown {
   return readJson(bytes);
 }
 
-/**
- * Parses JSON, with the integers beyond 2^53 - 1 as bigints. `check` gets them as the nearest
- * numbers instead, because a JSON Schema validator does not take a bigint for an integer.
- */
+/** Like `parseExactJson`, for the bytes of a key or value. */
 export function readJson(bytes: Uint8Array, check?: (value: unknown) => void): unknown {
-  const text = jsonTextOf(bytes);
-  const value = parseJson(text);
-  const exact = hasLargeNumber(value) ? parseWithBigints(text) : value;
-  check?.(value);
-  return exact;
+  return parseExactJson(jsonTextOf(bytes), check);
 }
 
 function toValidatedJson(schema: StandardSchema, value: unknown, undeclared: Undeclared): string {
@@ -169,8 +173,7 @@ function toValidatedJson(schema: StandardSchema, value: unknown, undeclared: Und
     undeclared === "keep" ? [] : undeclaredFieldsOf(schema, { input, output });
   // A default would hide that a field is misspelled, so the search comes first.
   let fields = fieldsIn(value);
-  const isComplete = findDifference(output, value) === null;
-  const input = isComplete ? value : withDefaults(schema, value, runner);
+  const input = withDefaults(schema, { input: value, output }, runner);
   // The copy of an instance has the results of its getters too.
   if (input !== value && !isPlainJson(value)) fields = fieldsIn(input);
   if (fields.length === 0) return encode(schema, input, output);
@@ -191,13 +194,22 @@ const roundTripProblem = "the value would not match its schema after a JSON roun
 const runner: SchemaRunner = {
   isReadAs(schema, { input, output }) {
     try {
-      const received = outputOf(read(schema, encode(schema, input, output)));
+      const received = outputOf(
+        isOwnJsonForm(input)
+          ? validateKnownKeys(schema, input)
+          : read(schema, encode(schema, input, output)),
+      );
       return findDifference(output, received) === null && findDifference(received, output) === null;
     } catch {
       return false;
     }
   },
 };
+
+/** Returns whether JSON would give back this very value, as it does for most defaults. */
+function isOwnJsonForm(value: unknown): boolean {
+  return typeof value !== "object" && isPlainJson(value) && !Object.is(value, -0);
+}
 
 /** Returns the JSON of a value for which the schema's output is `sent`. */
 function encode(schema: StandardSchema, value: unknown, sent: unknown): string {
@@ -220,12 +232,11 @@ function encode(schema: StandardSchema, value: unknown, sent: unknown): string {
 /** The schema first gets large integers as bigints, so that it can keep or ignore them. */
 function read(schema: StandardSchema, text: string): SchemaResult<unknown> {
   const value = parseJson(text);
-  if (hasLargeNumber(value)) {
-    const exact = validateKnownKeys(schema, parseWithBigints(text));
-    if (exact.issues === undefined) return exact;
-    refuseRounding(text);
-  }
-  return validateKnownKeys(schema, value);
+  if (!hasLargeNumber(value)) return validateKnownKeys(schema, value);
+  const exact = validateKnownKeys(schema, restoreBigints(value, text));
+  if (exact.issues === undefined) return exact;
+  refuseRounding(text);
+  return validateKnownKeys(schema, parseJson(text));
 }
 
 function validateKnownKeys(schema: StandardSchema, value: unknown): SchemaResult<unknown> {

@@ -4,10 +4,20 @@ import { quoted } from "@sordini/base";
 import { SerializationError } from "../errors.ts";
 import { findDifference, hasToJson, isRecord } from "../json-text.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
-import { type Child, type Default, isArkType, outputFor, structureOf } from "./structure.ts";
+import { setOwn } from "./edited-copy.ts";
+import {
+  type Child,
+  type Default,
+  isArkType,
+  outputFor,
+  type Structure,
+  structureOf,
+} from "./structure.ts";
+import type { Validated } from "./undeclared.ts";
 import { merged } from "./zod.ts";
 
 type Path = readonly (string | number)[];
+type Properties = Readonly<Record<string, unknown>>;
 
 /** The operations of the JSON serde. */
 export interface SchemaRunner {
@@ -16,21 +26,27 @@ export interface SchemaRunner {
 }
 
 /**
- * Returns a copy of a valid value with the schema's defaults filled in. Throws SerializationError
- * if the schema generates something that cannot be stored.
+ * Returns a valid input, or a copy of it with the schema's defaults filled in. Throws
+ * SerializationError if the schema generates something that cannot be stored.
  */
 export function withDefaults(
   schema: StandardSchema,
-  value: unknown,
+  sent: Validated,
   runner: SchemaRunner,
 ): unknown {
+  if (findDifference(sent.output, sent.input) === null) return sent.input;
   // ArkType's structure has no defaults, so only `withRequestedProperties` finds them.
   const input = isArkType(schema)
-    ? value
-    : withDeclaredDefaults(schema, value, { runner, path: [] });
+    ? sent.input
+    : withDeclaredDefaults(schema, sent.input, { runner, path: [] });
   const run = (each: unknown) => outputFor(schema, each)?.value;
-  let output = run(input);
-  if (findDifference(output, input) === null) return input;
+  let { output } = sent;
+  if (input !== sent.input) {
+    // Usually the defaults are constants, and they are all that the schema has changed.
+    if (findDifference(output, input) === null) return input;
+    output = run(input);
+    if (findDifference(output, input) === null) return input;
+  }
   const completed = withRequestedProperties({ input, output }, run);
   if (completed !== input && runner.isReadAs(schema, { input: completed, output })) {
     return completed;
@@ -60,14 +76,14 @@ function unstorable(path: Path): SerializationError {
 
 interface Walk {
   readonly runner: SchemaRunner;
-  readonly path: Path;
+  /** The path of the current part. It changes during the walk. */
+  readonly path: (string | number)[];
 }
 
 /** Fills in the defaults where they are declared, so that no later transform can hide them. */
 function withDeclaredDefaults(schema: Child, value: unknown, walk: Walk): unknown {
   if (!schema || !mayGainDefault(value)) return value;
   const structure = structureOf(schema);
-  const { properties = {}, items, rest } = structure;
   if (structure.default?.replaces(value)) {
     const stored = storedDefault(schema, structure.default, walk);
     return stored === undefined ? value : stored;
@@ -78,27 +94,78 @@ function withDeclaredDefaults(schema: Child, value: unknown, walk: Walk): unknow
     if (filled !== value) checkSameBranch({ union: schema, branch }, filled, walk);
     return filled;
   }
-  const inner = structure.inner?.(value) ?? [];
-  if (inner.length > 0) {
+  const inner = structure.inner?.(value);
+  if (inner !== undefined && inner.length > 0) {
     return inner.map((each) => withDeclaredDefaults(each, value, walk)).reduce(merged);
   }
-  const fill = (child: Child, part: unknown, step: string | number) =>
-    mayGainDefault(part)
-      ? withDeclaredDefaults(child, part, { runner: walk.runner, path: [...walk.path, step] })
-      : part;
-  if (Array.isArray(value)) {
-    const length = Math.max(value.length, items?.length ?? 0);
-    const all = Array.from({ length }, (_, at) => fill(items?.[at] ?? rest, value[at], at));
-    while (all.length > value.length && all.at(-1) === undefined) all.pop();
-    return all;
-  }
+  if (Array.isArray(value)) return withFilledItems(structure, value, walk);
   if (!isRecord(value) || hasToJson(value)) return value;
-  const entries = Object.keys({ ...properties, ...value }).map((key) => {
-    const child = Object.hasOwn(properties, key) ? properties[key] : rest;
-    return [key, fill(child, value[key], key)] as const;
-  });
-  if (entries.every(([key, part]) => findDifference(part, value[key]) === null)) return value;
-  return Object.fromEntries(entries.filter(([, part]) => part !== undefined));
+  return withFilledProperties(structure, value, walk);
+}
+
+function withFilledItems({ items = [], rest }: Structure, value: unknown[], walk: Walk): unknown[] {
+  const all: unknown[] = [];
+  for (let at = 0; at < value.length || at < items.length; at++) {
+    walk.path.push(at);
+    all.push(withDeclaredDefaults(items[at] ?? rest, value[at], walk));
+    walk.path.pop();
+  }
+  while (all.length > value.length && all.at(-1) === undefined) all.pop();
+  return all;
+}
+
+/** Returns the value itself if it gains no default. */
+function withFilledProperties(structure: Structure, value: Properties, walk: Walk): Properties {
+  const members = membersOf(structure, value);
+  let isChanged = false;
+  const parts: unknown[] = [];
+  for (const { name, schema } of members) {
+    const given = value[name];
+    let part = given;
+    if (mayGainDefault(given)) {
+      walk.path.push(name);
+      part = withDeclaredDefaults(schema, given, walk);
+      walk.path.pop();
+      isChanged ||= findDifference(part, given) !== null;
+    }
+    parts.push(part);
+  }
+  if (!isChanged) return value;
+  const filled = {};
+  for (let at = 0; at < members.length; at++) {
+    if (parts[at] !== undefined) setOwn(filled, (members[at] as Member).name, parts[at]);
+  }
+  return filled;
+}
+
+interface Member {
+  readonly name: string;
+  readonly schema: Child;
+}
+
+const declaredMembers = new WeakMap<Structure, readonly Member[]>();
+
+/** Lists the declared properties, then the value's others. The bytes of keys have this order. */
+function membersOf(structure: Structure, value: Properties): readonly Member[] {
+  let declared = declaredMembers.get(structure);
+  if (declared === undefined) {
+    declared = listMembers(structure, {});
+    declaredMembers.set(structure, declared);
+  }
+  let at = 0;
+  for (const name in value) {
+    // Most values have the order of their schema, so the next member usually saves a lookup.
+    if (declared[at]?.name === name) at++;
+    else if (!Object.hasOwn(structure.properties ?? {}, name)) return listMembers(structure, value);
+  }
+  return declared;
+}
+
+function listMembers({ properties = {}, rest }: Structure, value: Properties): Member[] {
+  return Object.keys({ ...properties, ...value }).map((name) => ({
+    name,
+    schema: Object.hasOwn(properties, name) ? properties[name] : rest,
+  }));
 }
 
 function mayGainDefault(value: unknown): boolean {
@@ -146,10 +213,7 @@ function storedDefault(schema: StandardSchema, { inner, generate, isOutput }: De
  * schema reads when the input offers them. It does not read a `total` that a transform computes.
  * Returns `input` itself if there are none.
  */
-function withRequestedProperties(
-  pair: { readonly input: unknown; readonly output: unknown },
-  run: (value: unknown) => unknown,
-): unknown {
+function withRequestedProperties(pair: Validated, run: (value: unknown) => unknown): unknown {
   const offers: { parent: object; key: string; wasRead: boolean }[] = [];
   const offer = (input: unknown, output: unknown): unknown => {
     if (Array.isArray(input) && Array.isArray(output)) {
@@ -157,9 +221,12 @@ function withRequestedProperties(
     }
     if (!isRecord(input) || !isRecord(output) || hasToJson(input)) return input;
     const parent = { ...input };
-    for (const [key, part] of Object.entries(output)) {
-      if (Object.hasOwn(input, key) && input[key] !== undefined) {
-        parent[key] = offer(input[key], part);
+    for (const key in output) {
+      if (!Object.prototype.hasOwnProperty.call(output, key)) continue;
+      const part = output[key];
+      const given = input[key];
+      if (given !== undefined && Object.hasOwn(input, key)) {
+        parent[key] = offer(given, part);
       } else if (part !== undefined) {
         const each = { parent, key, wasRead: false };
         offers.push(each);

@@ -43,14 +43,21 @@ function edited(value: unknown, edits: Edits | string | undefined): unknown {
       return inner === null ? [] : [edited(item, inner)];
     });
   }
-  let copy: Properties = {};
+  const copy: Properties = {};
   for (const name of Object.keys(source as object)) {
     const inner = edits.get(name);
     if (inner === null) continue;
-    const member = edited((source as Properties)[name], inner);
-    // An assignment to this name would change the prototype.
-    if (name === "__proto__") copy = { ...copy, [name]: member };
-    else copy[name] = member;
+    setOwn(copy, name, edited((source as Properties)[name], inner));
   }
   return copy;
+}
+
+/** Adds a property to a new object, even `__proto__`, whose assignment would set the prototype. */
+export function setOwn(object: Properties, name: string, value: unknown): void {
+  if (name !== "__proto__") {
+    object[name] = value;
+    return;
+  }
+  const attributes = { writable: true, enumerable: true, configurable: true };
+  Object.defineProperty(object, name, { value, ...attributes });
 }

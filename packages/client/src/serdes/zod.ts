@@ -119,8 +119,9 @@ function declaredProperties(def: Definition, value: Keywords): Keywords {
   const others = def.catchall ?? def.valueType;
   const copy: Keywords = others ? { ...value } : {};
   for (const key of Object.keys(others ? value : shape)) {
-    if (!(key in value)) continue;
-    copy[key] = declaredPart(Object.hasOwn(shape, key) ? shape[key] : others, value[key]);
+    const part = value[key];
+    if (part === undefined && !(key in value)) continue;
+    copy[key] = declaredPart(!others || Object.hasOwn(shape, key) ? shape[key] : others, part);
   }
   return copy;
 }
