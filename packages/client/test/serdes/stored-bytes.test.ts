@@ -1,0 +1,28 @@
+// A key's bytes choose its partition and its state, so no release may change them.
+import { createHash } from "node:crypto";
+import { expect, test } from "vitest";
+import { json } from "../../src/index.ts";
+import { avro } from "../../src/serdes/avro.ts";
+import { jsonSchema } from "../../src/serdes/json-schema.ts";
+import { protobuf } from "../../src/serdes/protobuf.ts";
+import { type Format, outcomesOf } from "./generated/outcomes.ts";
+
+// The digests were recorded at commit 1b5aa8d0a. To find the value that has changed, call
+// `outcomesOf` with the serdes of that commit too, and compare the lines.
+test.each<[Format, number, string]>([
+  ["avro", 400, "49f2331d32a796ed"],
+  ["protobuf", 80, "c1b4dc2a84e1c157"],
+  ["json", 60, "0abb2a04ad8de8cd"],
+  ["zod", 100, "111312f3bcc08889"],
+  ["valibot", 100, "e04d05c9dfd45bd8"],
+  ["jsonSchema", 50, "76984e993ec17b84"],
+])("%s stores, receives and refuses the same values for %i seeds", (format, seeds, digest) => {
+  const hash = createHash("sha256");
+  for (let seed = 0; seed < seeds; seed++) {
+    for (const outcome of outcomesOf({ json, avro, jsonSchema, protobuf }, format, seed)) {
+      // The wording of an error may improve, and some of it comes from libraries.
+      hash.update(`${outcome.startsWith("refused: ") ? "refused" : outcome}\n`);
+    }
+  }
+  expect(hash.digest("hex").slice(0, 16)).toBe(digest);
+});
