@@ -106,10 +106,10 @@ export function findChangedType(sent: unknown, received: unknown): Change | null
     return { path: [], value: sent };
   }
   if (hasToJson(sent)) return null;
-  for (const key in sent) {
-    if (!Object.prototype.hasOwnProperty.call(sent, key)) continue;
-    const change = findChangedType((sent as Properties)[key], (received as Properties)[key]);
-    if (change !== null) return inside(key, change);
+  const steps = hasOnlyItems(sent) ? sent.keys() : Object.keys(sent);
+  for (const step of steps) {
+    const change = findChangedType((sent as Properties)[step], (received as Properties)[step]);
+    if (change !== null) return inside(step, change);
   }
   return null;
 }
