@@ -2,7 +2,7 @@
 
 package main
 
-// This file holds the shapes in which the client only starts the brokers' work, and then waits.
+// This file holds the modes in which the client only starts the brokers' work, and then waits.
 
 import (
 	"context"
@@ -25,23 +25,23 @@ const (
 )
 
 // compact turns compaction on for a filled topic, and counts all records of the log.
-func compact(job Job, measure func(func() int64)) {
+func compact(job Job, _ *Meter) turn {
 	client := newLightClient(job)
 	// Only the leader is asked for the size, because the topic has one partition and one replica.
 	leader := describeTopic(client, job.Topic).Partitions[0].Leader
 	goal := int64(compactedFraction * float64(storedBytes(client, job, leader)))
-	measure(func() int64 {
+	return func(time.Duration) int64 {
 		policy := []kadm.AlterConfig{{Name: "cleanup.policy", Value: new("compact")}}
 		responses, err := kadm.NewClient(client).AlterTopicConfigs(context.Background(), policy, job.Topic)
 		check("turn compaction on", err)
 		check("turn compaction on", responses[0].Err)
 		waitUntil(func() bool { return storedBytes(client, job, leader) < goal })
 		return job.FillRecords
-	})
+	}
 }
 
 // move copies each partition from its only replica to all other brokers, and counts those bytes.
-func move(job Job, measure func(func() int64)) {
+func move(job Job, _ *Meter) turn {
 	client := newLightClient(job)
 	admin := kadm.NewClient(client)
 	brokers, err := admin.ListBrokers(context.Background())
@@ -58,7 +58,7 @@ func move(job Job, measure func(func() int64)) {
 	isBehind := func(partition kmsg.MetadataResponseTopicPartition) bool {
 		return len(partition.ISR) < len(brokers)
 	}
-	measure(func() int64 {
+	return func(time.Duration) int64 {
 		responses, err := admin.AlterPartitionAssignments(context.Background(), request)
 		check("reassign the partitions", err)
 		check("reassign the partitions", responses.Error())
@@ -66,18 +66,16 @@ func move(job Job, measure func(func() int64)) {
 			return !slices.ContainsFunc(describeTopic(client, job.Topic).Partitions, isBehind)
 		})
 		return bytes * int64(len(brokers)-1)
-	})
+	}
 }
 
 // idleConsumers measures group members that wait for records, once each of them has partitions.
-func idleConsumers(job Job, measure func(func() int64)) {
+func idleConsumers(job Job, _ *Meter) turn {
 	var assigned atomic.Int64
 	members := make([]*kgo.Client, job.Clients)
 	for index := range members {
 		count := sync.OnceFunc(func() { assigned.Add(1) })
-		members[index] = newLightClient(job,
-			kgo.ConsumeTopics(job.Topic),
-			kgo.ConsumerGroup(fmt.Sprintf("%s-%d", job.Topic, index/groupSize)),
+		members[index] = newMember(job, fmt.Sprintf("%s-%d", job.Topic, index/groupSize),
 			kgo.ConsumeResetOffset(kgo.NewOffset().AtEnd()),
 			// These two options are the defaults of Kafka's Java consumer.
 			kgo.Balancers(kgo.RangeBalancer()),
@@ -91,17 +89,10 @@ func idleConsumers(job Job, measure func(func() int64)) {
 		}()
 	}
 	waitUntil(func() bool { return assigned.Load() == int64(len(members)) })
-	time.Sleep(duration(job.LeadInSeconds))
-	measure(func() int64 {
-		time.Sleep(duration(job.MeasureSeconds))
+	return func(length time.Duration) int64 {
+		time.Sleep(length)
 		return int64(len(members))
-	})
-	// The members leave, because their sessions would otherwise expire during a later run.
-	var leaving sync.WaitGroup
-	for _, member := range members {
-		leaving.Go(member.Close)
 	}
-	leaving.Wait()
 }
 
 // storedBytes returns the size of the logs of the job's topic on one broker.
@@ -116,7 +107,7 @@ func storedBytes(client *kgo.Client, job Job, broker int32) int64 {
 	return directories.Size()
 }
 
-// waitUntil polls a condition. The deadline in main bounds the wait.
+// waitUntil polls a condition. The watchdog in main bounds the wait.
 func waitUntil(condition func() bool) {
 	for !condition() {
 		time.Sleep(progressPause)

@@ -5,20 +5,16 @@ package main
 import (
 	"context"
 	"encoding/binary"
-	"errors"
 	"hash/crc32"
-	"io/fs"
 	"log"
-	"os"
-	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
-	"golang.org/x/sys/unix"
 )
 
 // This is the default max.partition.fetch.bytes of Kafka's consumer.
@@ -36,65 +32,26 @@ const (
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// runCatchUp reads a filled topic from the disk while a producer writes to the same
-// partitions at a fixed rate. One pass over the backlog is short, so passes are repeated until they
-// add up to the job's time. The reported latency is the producer's.
-func runCatchUp(job Job, meter *Meter) {
+// catchUp reads a filled topic once in each turn, while a producer writes to the same partitions
+// at a fixed rate. The latency is the producer's.
+func catchUp(job Job, meter *Meter) turn {
 	readers := newReaders(job, newClient(job, kgo.WithHooks(meter)))
-	producer := pacedProducer{newProducer(job), newSamples(job), job.RecordsPerS}
-	started := time.Now()
-	go producer.run(started, meter.AddLatency)
-
-	readBacklog := func() {
-		var reading sync.WaitGroup
+	producer := newPacedProducer(job)
+	return func(time.Duration) (records int64) {
+		var isDone atomic.Bool
+		var producing, reading sync.WaitGroup
+		producing.Go(func() {
+			producer.run(func(time.Duration) bool { return !isDone.Load() }, meter.AddLatency)
+		})
 		for _, reader := range readers {
-			reading.Go(func() { reader.readAll(meter) })
+			records += reader.end
+			reading.Go(reader.readAll)
 		}
 		reading.Wait()
+		isDone.Store(true)
+		producing.Wait()
+		return records
 	}
-	producedBytes := func() int64 {
-		records := job.FillRecords + int64(time.Since(started).Seconds())*int64(job.RecordsPerS)
-		return records * int64(job.RecordBytes)
-	}
-
-	time.Sleep(duration(job.LeadInSeconds) - time.Since(started))
-	for {
-		evictSegments(job.DataDirectories)
-		meter.Measure(readBacklog)
-		if meter.Seconds() >= job.MeasureSeconds || producedBytes() >= job.BytesMax {
-			return
-		}
-	}
-}
-
-// evictSegments removes the brokers' segment files from the page cache, which needs no privileges.
-// Kafka and Sordini both name these files *.log. The kernel only drops pages that are not dirty, so
-// each file is synced first.
-func evictSegments(directories []string) {
-	evict := func(path string, _ fs.DirEntry, err error) error {
-		if err == nil && filepath.Ext(path) == ".log" {
-			err = evictFile(path)
-		}
-		if errors.Is(err, fs.ErrNotExist) {
-			return nil // The broker has removed the file since it was listed.
-		}
-		return err
-	}
-	for _, directory := range directories {
-		check("evict the segments from the page cache", filepath.WalkDir(directory, evict))
-	}
-}
-
-func evictFile(path string) error {
-	file, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	if err := file.Sync(); err != nil {
-		return err
-	}
-	return unix.Fadvise(int(file.Fd()), 0, 0, unix.FADV_DONTNEED)
 }
 
 func describeTopic(client *kgo.Client, name string) kmsg.MetadataResponseTopic {
@@ -135,11 +92,9 @@ func endOffsets(client *kgo.Client, topic string) map[int32]kadm.ListedOffset {
 }
 
 // readAll reads from the start of the partition to the reader's end, with one request in flight.
-func (reader partitionReader) readAll(meter *Meter) {
+func (reader partitionReader) readAll() {
 	for offset := int64(0); offset < reader.end; {
-		next := verifyBatches(reader.fetch(offset), offset)
-		meter.CountRecords(next - offset)
-		offset = next
+		offset = verifyBatches(reader.fetch(offset), offset)
 	}
 }
 

@@ -1,17 +1,20 @@
 //go:build linux
 
-// Command load is the client of `npm run bench:kafka`. It runs one workload against one topic of
-// any Kafka-compatible cluster. It uses little CPU time, so that the brokers are the bottleneck
+// Command load is the client of the broker rows of `npm run bench`. It puts one load on one topic
+// of any Kafka-compatible cluster. It uses little CPU time, so that the brokers are the bottleneck
 // even when they share a machine with it.
 //
-// It reads a Job as JSON from stdin, and writes a Report as JSON to stdout. Any error ends it with
-// exit code 1. The workloads are defined in src/versus-kafka/workloads.ts.
+// It reads a Job as JSON from stdin, connects, and writes one line to stdout. Each further line of
+// stdin is the length of a turn in seconds. The load runs for that long, waits for its requests in
+// flight, and writes a Report as JSON. It is idle between turns. Any error ends it with exit code 1.
 package main
 
 import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
+	"errors"
+	"io"
 	"log"
 	"maps"
 	"os"
@@ -22,14 +25,17 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// Job describes one run. The topic must exist.
+// Job describes one load. The topics must exist.
 type Job struct {
 	Bootstrap []string
 	TLS       *Credentials
 	Topic     string
-	// Pids and DataDirectories belong to the brokers.
-	Pids            []int
-	DataDirectories []string
+	// A light producer writes to BystanderTopic during each turn, unless it is empty.
+	BystanderTopic string
+	// Pids belong to the brokers.
+	Pids []int
+	// The files that match the patterns in Evicted leave the page cache before each turn.
+	Evicted []string
 
 	// Mode is a key of modes.
 	Mode        string
@@ -38,77 +44,92 @@ type Job struct {
 	BatchBytes  int
 	// Codec is "lz4", "snappy" or "zstd" for keyed JSON events, or empty for random bytes.
 	Codec string
-	// Producers is the number of producing clients in the modes "waiting" and "steady".
-	Producers int
+	// Clients is the number of clients that do the mode's work.
+	Clients int
 	// Consumers is the number of clients that each read every record in the mode "steady".
 	Consumers int
 	// RecordsPerS is each producer's rate in the modes "steady" and "catch-up".
 	RecordsPerS int
 	// FillRecords is the number of records that the mode "fill" writes.
-	FillRecords int64
-
-	// Only the shapes use these fields.
-	BystanderTopic string
-	Clients        int
+	FillRecords    int64
 	ReadsCommitted bool
-	// BytesPerS limits the rate of all clients together, unless it is 0.
+	// BytesPerS limits the rate of all clients of a closed loop together, unless it is 0.
 	BytesPerS float64
-
-	// The load runs for LeadInSeconds before it is measured for MeasureSeconds.
-	LeadInSeconds  float64
-	MeasureSeconds float64
-	// The run ends early once it has produced BytesMax, which bounds its use of the disk.
-	BytesMax int64
 }
 
 // Credentials holds the PEM texts for mutual TLS.
 type Credentials struct{ CA, Cert, Key string }
 
+// A mode connects its clients, and returns the work of one turn.
+type mode func(job Job, meter *Meter) turn
+
+// A turn works for about the given time, and returns what it has completed: records, bytes or
+// operations. A turn that has a fixed amount of work ignores the time.
+type turn func(length time.Duration) int64
+
 const (
-	// A run that takes this much longer than planned is stuck.
+	// A turn that takes this much longer than planned is stuck.
 	overrunMax = 3 * time.Minute
 	// The heap is small, so it may grow fivefold between collections to save CPU time.
 	gcPercent = 400
 )
 
-var modes = map[string]func(Job, *Meter){
-	"fill":           runFill,
-	"bulk":           runBulk,
-	"waiting":        runWaiting,
-	"pinned":         runPinned,
-	"steady":         runSteady,
-	"catch-up":       runCatchUp,
-	"replay":         withBystander(closedLoop(replayStep)),
-	"replay-wide":    withBystander(closedLoop(wideReplayStep)),
-	"commits":        withBystander(closedLoop(commitStep)),
-	"transactions":   withBystander(closedLoop(transactionStep)),
-	"connections":    withBystander(closedLoop(connectionStep)),
-	"lag-exporter":   withBystander(closedLoop(scrapeStep)),
-	"large-records":  withBystander(closedLoop(largeRecordStep)),
-	"compaction":     withBystander(compact),
-	"move":           withBystander(move),
-	"idle-consumers": withBystander(idleConsumers),
+var modes = map[string]mode{
+	"fill":           fill,
+	"bulk":           bulk,
+	"steady":         steady,
+	"catch-up":       catchUp,
+	"waiting":        closedLoop(waitingStep),
+	"pinned":         closedLoop(pinnedStep),
+	"replay":         closedLoop(replayStep),
+	"replay-wide":    closedLoop(wideReplayStep),
+	"commits":        closedLoop(commitStep),
+	"transactions":   closedLoop(transactionStep),
+	"connections":    closedLoop(connectionStep),
+	"lag-exporter":   closedLoop(scrapeStep),
+	"large-records":  closedLoop(largeRecordStep),
+	"compaction":     compact,
+	"move":           move,
+	"idle-consumers": idleConsumers,
 }
 
 func main() {
 	log.SetFlags(0)
 	debug.SetGCPercent(gcPercent)
 	var job Job
-	decoder := json.NewDecoder(os.Stdin)
-	decoder.DisallowUnknownFields()
-	check("read the job from stdin", decoder.Decode(&job))
-
-	deadline := duration(job.LeadInSeconds+job.MeasureSeconds) + overrunMax
-	time.AfterFunc(deadline, func() { log.Fatalf("The run did not finish within %v", deadline) })
-
-	meter := &Meter{pids: job.Pids}
-	run, isKnown := modes[job.Mode]
+	input, output := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
+	input.DisallowUnknownFields()
+	check("read the job from stdin", input.Decode(&job))
+	prepare, isKnown := modes[job.Mode]
 	if !isKnown {
 		log.Fatalf("Unknown mode %q: expected one of %v", job.Mode, slices.Sorted(maps.Keys(modes)))
 	}
-	run(job, meter)
-	// The process exits without stopping the load, because no later run needs its last records.
-	check("write the report", json.NewEncoder(os.Stdout).Encode(meter.Report()))
+
+	watchdog := time.AfterFunc(overrunMax, func() { log.Fatalf("The load is stuck for %v", overrunMax) })
+	meter := &Meter{pids: job.Pids}
+	besideBystander := newBystander(job, meter)
+	work := prepare(job, meter)
+	check("report that the load is ready", output.Encode("ready"))
+	for {
+		watchdog.Stop()
+		var seconds float64
+		if err := input.Decode(&seconds); errors.Is(err, io.EOF) {
+			break
+		} else {
+			check("read the length of a turn", err)
+		}
+		watchdog.Reset(duration(seconds) + overrunMax)
+		evict(job.Evicted)
+		meter.TakeLatencies() // These belong to the time before the turn.
+		var report Report
+		besideBystander(func() {
+			report = meter.Measure(func() int64 { return work(duration(seconds)) })
+		})
+		report.LatenciesMs = meter.TakeLatencies()
+		check("write the report", output.Encode(report))
+	}
+	watchdog.Reset(overrunMax)
+	leaveGroups()
 }
 
 // newClient returns a client of the job's cluster.

@@ -4,9 +4,7 @@ package main
 
 import (
 	"fmt"
-	"log"
 	"os"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -17,11 +15,11 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Report holds the totals for the measurement period.
+// Report holds the totals of one turn.
 type Report struct {
 	Seconds float64 `json:"seconds"`
-	// In a shape, Records counts its own units, such as bytes or commits.
-	Records int64 `json:"records"`
+	// Count is in the mode's own unit, such as records, bytes or commits.
+	Count int64 `json:"count"`
 	// Requests counts the Produce requests, or in the mode "catch-up" the Fetch requests.
 	Requests int64 `json:"requests"`
 	// Each CPU time is the sum of user and system time. The brokers' time includes their main
@@ -32,94 +30,55 @@ type Report struct {
 	MachineCPUSeconds    float64 `json:"machineCpuSeconds"`
 	// DiskReadBytes is what the brokers read from a block device and not from the page cache.
 	DiskReadBytes float64 `json:"diskReadBytes"`
-	// The latencies are omitted in the mode "bulk". In a shape, they are the bystander's.
-	P50Ms float64 `json:"p50Ms,omitempty"`
-	P99Ms float64 `json:"p99Ms,omitempty"`
-	MaxMs float64 `json:"maxMs,omitempty"`
+	// The latencies are the bystander's if there is one.
+	LatenciesMs []float32 `json:"latenciesMs"`
 }
 
-// Meter counts the records and requests that complete while Measure runs. Any goroutine may report
-// them.
+// Meter measures turns. Any goroutine may report requests and latencies to it.
 type Meter struct {
 	pids        []int
-	isMeasuring atomic.Bool
-	allRecords  atomic.Int64
-	records     atomic.Int64
 	requests    atomic.Int64
 	mutex       sync.Mutex
-	latencies   []time.Duration
-	totals      Report
+	latenciesMs []float32
 }
 
-// Measure adds the time and the resources that are used while work runs to the report.
-func (meter *Meter) Measure(work func()) {
-	meter.addUsage(-1)
+// Measure reports the time and the resources that are used while work runs.
+func (meter *Meter) Measure(work func() int64) (report Report) {
+	meter.addUsage(&report, -1)
+	meter.requests.Store(0)
 	started := time.Now()
-	meter.isMeasuring.Store(true)
-	work()
-	meter.isMeasuring.Store(false)
-	meter.totals.Seconds += time.Since(started).Seconds()
-	meter.addUsage(+1)
-}
-
-// Seconds returns the time that has been measured so far.
-func (meter *Meter) Seconds() float64 { return meter.totals.Seconds }
-
-// AllRecords returns the number of records so far, including those that were not measured.
-func (meter *Meter) AllRecords() int64 { return meter.allRecords.Load() }
-
-// CountRecords counts records that were acknowledged or consumed.
-func (meter *Meter) CountRecords(count int64) {
-	meter.allRecords.Add(count)
-	if meter.isMeasuring.Load() {
-		meter.records.Add(count)
-	}
+	report.Count = work()
+	report.Seconds = time.Since(started).Seconds()
+	report.Requests = meter.requests.Load()
+	meter.addUsage(&report, +1)
+	return report
 }
 
 // AddLatency records the latency of one record.
 func (meter *Meter) AddLatency(latency time.Duration) {
-	if meter.isMeasuring.Load() {
-		meter.KeepLatency(latency)
-	}
-}
-
-// KeepLatency records a latency even if Measure has returned.
-func (meter *Meter) KeepLatency(latency time.Duration) {
 	meter.mutex.Lock()
 	defer meter.mutex.Unlock()
-	meter.latencies = append(meter.latencies, latency)
+	meter.latenciesMs = append(meter.latenciesMs, float32(latency.Seconds()*1000))
+}
+
+// TakeLatencies returns the latencies since its previous call.
+func (meter *Meter) TakeLatencies() []float32 {
+	meter.mutex.Lock()
+	defer meter.mutex.Unlock()
+	taken := meter.latenciesMs
+	meter.latenciesMs = []float32{}
+	return taken
 }
 
 // OnBrokerE2E counts the requests of a client that has the meter as a hook.
 func (meter *Meter) OnBrokerE2E(_ kgo.BrokerMetadata, key int16, _ kgo.BrokerE2E) {
-	isData := key == kmsg.Produce.Int16() || key == kmsg.Fetch.Int16()
-	if isData && meter.isMeasuring.Load() {
+	if key == kmsg.Produce.Int16() || key == kmsg.Fetch.Int16() {
 		meter.requests.Add(1)
 	}
 }
 
-// Report returns the totals. It ends the process if no record was counted.
-func (meter *Meter) Report() Report {
-	report := meter.totals
-	report.Records = meter.records.Load()
-	report.Requests = meter.requests.Load()
-	if report.Records == 0 {
-		log.Fatalf("The brokers completed no request in %.1f s. Measure for longer.", report.Seconds)
-	}
-	meter.mutex.Lock()
-	defer meter.mutex.Unlock()
-	if count := len(meter.latencies); count > 0 {
-		slices.Sort(meter.latencies)
-		report.P50Ms = meter.latencies[count/2].Seconds() * 1000
-		report.P99Ms = meter.latencies[count*99/100].Seconds() * 1000
-		report.MaxMs = meter.latencies[count-1].Seconds() * 1000
-	}
-	return report
-}
-
 // addUsage adds the kernel's counters to the totals, or subtracts them if sign is -1.
-func (meter *Meter) addUsage(sign float64) {
-	totals := &meter.totals
+func (meter *Meter) addUsage(totals *Report, sign float64) {
 	for _, pid := range meter.pids {
 		totals.BrokerCPUSeconds += sign * cpuSeconds(fmt.Sprintf("/proc/%d/stat", pid))
 		totals.MainThreadCPUSeconds += sign * cpuSeconds(fmt.Sprintf("/proc/%d/task/%d/stat", pid, pid))

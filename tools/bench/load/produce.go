@@ -6,10 +6,10 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/binary"
-	mathrand "math/rand/v2"
 	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -19,11 +19,13 @@ const (
 	bufferBytes       = 8 << 20
 	fillBufferRecords = 20_000
 	bulkLinger        = 5 * time.Millisecond
-	pollPause         = 20 * time.Millisecond
 )
 
-// runFill writes the history that another mode needs. Each key appears twice.
-func runFill(job Job, meter *Meter) {
+// The due time in a record of a pacedProducer counts from this time.
+var epoch = time.Now()
+
+// fill writes the history that another mode needs. Each key appears twice.
+func fill(job Job, _ *Meter) turn {
 	options := []kgo.Opt{
 		kgo.ProducerBatchMaxBytes(int32(job.BatchBytes)),
 		kgo.ProducerLinger(bulkLinger),
@@ -38,86 +40,73 @@ func runFill(job Job, meter *Meter) {
 	producer := newLightClient(job, options...)
 	value := randomValue(job)
 	acknowledged := func(_ *kgo.Record, err error) { check("fill the topic", err) }
-	meter.Measure(func() {
+	return func(time.Duration) int64 {
 		for index := range job.FillRecords {
 			key := strconv.AppendInt([]byte("customer-"), index%(job.FillRecords/2), 10)
 			producer.Produce(context.Background(), kgo.KeySliceRecord(key, value), acknowledged)
 		}
 		check("fill the topic", producer.Flush(context.Background()))
-		meter.CountRecords(job.FillRecords)
-	})
+		return job.FillRecords
+	}
 }
 
-// runBulk sends records as fast as the brokers acknowledge them.
-func runBulk(job Job, meter *Meter) {
+// bulk sends records as fast as the brokers acknowledge them.
+func bulk(job Job, meter *Meter) turn {
 	producer := newProducer(job, kgo.ProducerLinger(bulkLinger), kgo.WithHooks(meter))
+	produceSmall(producer, 1) // The first producer of a new cluster can wait seconds for its id.
 	records := newSamples(job)
-	acknowledged := func(_ *kgo.Record, err error) {
-		check("produce", err)
-		meter.CountRecords(1)
-	}
-	go func() {
-		for sent := 0; ; sent++ {
+	acknowledged := func(_ *kgo.Record, err error) { check("produce", err) }
+	return func(length time.Duration) int64 {
+		var isOver atomic.Bool
+		time.AfterFunc(length, func() { isOver.Store(true) })
+		sent := 0
+		for ; !isOver.Load(); sent++ {
 			producer.Produce(context.Background(), records.record(sent), acknowledged)
 		}
-	}()
-	measureRunningLoad(job, meter)
-}
-
-// runWaiting runs producers that each wait for one record's acknowledgement before they send the
-// next one, to a random partition. The latency is that wait.
-func runWaiting(job Job, meter *Meter) {
-	value := randomValue(job)
-	// The lead-in starts only when every producer has its id, so that all of them are measured.
-	var starting sync.WaitGroup
-	starting.Add(job.Producers)
-	for range job.Producers {
-		partitioner := kgo.RecordPartitioner(kgo.ManualPartitioner())
-		producer := newProducer(job, partitioner, kgo.WithHooks(meter))
-		go func() {
-			produceSmall(producer, 1)
-			starting.Done()
-			for {
-				record := &kgo.Record{Value: value, Partition: mathrand.Int32N(job.Partitions)}
-				sent := time.Now()
-				check("produce", producer.ProduceSync(context.Background(), record).FirstErr())
-				meter.CountRecords(1)
-				meter.AddLatency(time.Since(sent))
-			}
-		}()
+		check("flush", producer.Flush(context.Background()))
+		return int64(sent)
 	}
-	starting.Wait()
-	measureRunningLoad(job, meter)
 }
 
-// runSteady produces at a fixed rate while consumers read. The latency runs from when a record was
+// steady produces at a fixed rate while consumers read. The latency runs from when a record was
 // due until the first consumer has it, so it includes any time in which the producer was blocked.
-func runSteady(job Job, meter *Meter) {
+func steady(job Job, meter *Meter) turn {
 	options := []kgo.Opt{kgo.WithHooks(meter)}
 	if job.Codec != "" {
 		// Applications that compress also linger, because a single record hardly shrinks.
 		options = append(options, kgo.ProducerLinger(bulkLinger))
 	}
-	producers := make([]pacedProducer, job.Producers)
+	producers := make([]pacedProducer, job.Clients)
 	for index := range producers {
-		client := newProducer(job, options...)
-		producers[index] = pacedProducer{client, newSamples(job), job.RecordsPerS}
+		producers[index] = newPacedProducer(job, options...)
 	}
-	started := time.Now()
-	for _, producer := range producers {
-		go producer.run(started, func(time.Duration) {})
+	var received atomic.Int64
+	for index := range job.Consumers {
+		go consume(job, func(record *kgo.Record) {
+			// This skips the one-byte records that have checked the partitions and the producers.
+			if len(record.Value) != job.RecordBytes {
+				return
+			}
+			if index == 0 {
+				meter.AddLatency(time.Since(epoch) - dueTimeOf(record))
+			}
+			received.Add(1)
+		})
 	}
-	go consume(job, func(record *kgo.Record) {
-		// This skips the one-byte record that the readiness check wrote to each partition.
-		if len(record.Value) == job.RecordBytes {
-			meter.CountRecords(1)
-			meter.AddLatency(time.Since(started) - dueTimeOf(record))
+	return func(length time.Duration) int64 {
+		received.Store(0)
+		var sent atomic.Int64
+		var producing sync.WaitGroup
+		isDue := func(elapsed time.Duration) bool { return elapsed < length }
+		for _, producer := range producers {
+			producing.Go(func() { sent.Add(producer.run(isDue, func(time.Duration) {})) })
 		}
-	})
-	for range job.Consumers - 1 {
-		go consume(job, func(*kgo.Record) {})
+		producing.Wait()
+		for received.Load() < sent.Load()*int64(job.Consumers) {
+			time.Sleep(time.Millisecond)
+		}
+		return sent.Load()
 	}
-	measureRunningLoad(job, meter)
 }
 
 // consume reads all partitions with a new client, and never returns.
@@ -136,43 +125,36 @@ type pacedProducer struct {
 	recordsPerS int
 }
 
-// run sends the records that are due in each millisecond, and never returns. It reports the time
-// from when each record was due until its acknowledgement.
-func (producer pacedProducer) run(started time.Time, report func(time.Duration)) {
+func newPacedProducer(job Job, options ...kgo.Opt) pacedProducer {
+	client := newProducer(job, options...)
+	produceSmall(client, 1) // This gets the producer its id.
+	return pacedProducer{client, newSamples(job), job.RecordsPerS}
+}
+
+// run sends the records of each millisecond for as long as isDue accepts their time, and returns
+// their number. It reports the time from when each record was due until its acknowledgement.
+func (producer pacedProducer) run(isDue func(time.Duration) bool, report func(time.Duration)) int64 {
 	acknowledged := func(record *kgo.Record, err error) {
 		check("produce", err)
-		report(time.Since(started) - dueTimeOf(record))
+		report(time.Since(epoch) - dueTimeOf(record))
 	}
+	started := time.Since(epoch)
 	for sent := 0; ; sent++ {
-		due := time.Duration(sent*1000/producer.recordsPerS) * time.Millisecond
-		time.Sleep(due - time.Since(started))
+		elapsed := time.Duration(sent*1000/producer.recordsPerS) * time.Millisecond
+		if !isDue(elapsed) {
+			check("flush", producer.client.Flush(context.Background()))
+			return int64(sent)
+		}
+		time.Sleep(started + elapsed - time.Since(epoch))
 		record := producer.samples.record(sent)
 		record.Value = slices.Clone(record.Value)
-		binary.BigEndian.PutUint64(record.Value, uint64(due))
+		binary.BigEndian.PutUint64(record.Value, uint64(started+elapsed))
 		producer.client.Produce(context.Background(), record, acknowledged)
 	}
 }
 
-// dueTimeOf returns when a record of a pacedProducer was due, as the time since the load started.
 func dueTimeOf(record *kgo.Record) time.Duration {
 	return time.Duration(binary.BigEndian.Uint64(record.Value))
-}
-
-// measureRunningLoad waits for the lead-in, and then measures. The lead-in ends early once it has
-// produced a third of BytesMax.
-func measureRunningLoad(job Job, meter *Meter) {
-	wait := func(seconds float64, bytesMax int64) {
-		end := time.Now().Add(duration(seconds))
-		for time.Now().Before(end) && meter.AllRecords()*int64(job.RecordBytes) < bytesMax {
-			time.Sleep(pollPause)
-		}
-	}
-	// The first producer of a new cluster can wait for seconds until it gets a producer id.
-	for meter.AllRecords() == 0 {
-		time.Sleep(pollPause)
-	}
-	wait(job.LeadInSeconds, job.BytesMax/3)
-	meter.Measure(func() { wait(job.MeasureSeconds, job.BytesMax) })
 }
 
 // newProducer returns an idempotent producer with acks=all, which are franz-go's defaults. It

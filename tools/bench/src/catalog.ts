@@ -1,23 +1,38 @@
-import type { Benchmark } from "./row.ts";
-import { builtBenchmarks } from "./rows/built.ts";
-import { connectionsBenchmarks } from "./rows/connections.ts";
-import { failoverBenchmarks } from "./rows/failover.ts";
-import { groupOffsetsBenchmarks } from "./rows/group-offsets.ts";
-import { idempotenceBenchmarks } from "./rows/idempotence.ts";
-import { producerStateBenchmarks } from "./rows/producer-state.ts";
-import { manyPartitionsBenchmarks } from "./rows/many-partitions.ts";
-import { memoryBenchmarks } from "./rows/memory.ts";
-import { produceBenchmarks } from "./rows/produce.ts";
+import type { Row } from "./measuring/row.ts";
+import { publishedNames } from "./report/published.ts";
+import { failoverRow } from "./rows/brokers/failover.ts";
+import { otherWorkRows } from "./rows/brokers/other-work.ts";
+import { scaleRows } from "./rows/brokers/scale.ts";
+import { stallsRow } from "./rows/brokers/stalls.ts";
+import { writeRows } from "./rows/brokers/writes.ts";
+import { clientRows } from "./rows/clients/rows.ts";
+import { consoleRows } from "./rows/console.ts";
+import { fileRows } from "./rows/files/rows.ts";
+import { hostileRow } from "./rows/hostile/row.ts";
+import { queueRows } from "./rows/queues/rows.ts";
+import { requestRows } from "./rows/request-cost/rows.ts";
+import { scenarioRows } from "./rows/scenarios/rows.ts";
+import { serdeRows } from "./rows/serdes.ts";
+import { storeRows } from "./rows/store/rows.ts";
+import { streamsRows } from "./rows/streams/rows.ts";
 
-/** All benchmarks, in the order in which they run. Each produces one row of the report. */
-export const benchmarks: readonly Benchmark[] = [
-  ...produceBenchmarks,
-  ...memoryBenchmarks,
-  ...builtBenchmarks,
-  ...connectionsBenchmarks,
-  ...failoverBenchmarks,
-  ...manyPartitionsBenchmarks,
-  ...idempotenceBenchmarks,
-  ...producerStateBenchmarks,
-  ...groupOffsetsBenchmarks,
-];
+/** All rows, in the order in which they run. Those that the docs show are also `published`. */
+export const catalog: readonly Row[] = [
+  ...writeRows,
+  ...otherWorkRows,
+  ...clientRows,
+  failoverRow,
+  ...serdeRows,
+  ...consoleRows,
+  ...streamsRows,
+  ...fileRows,
+  stallsRow,
+  ...scaleRows,
+  ...queueRows,
+  ...scenarioRows,
+  ...storeRows,
+  ...requestRows,
+  hostileRow,
+].map((row) =>
+  publishedNames.includes(row.name) ? { ...row, groups: [...row.groups, "published"] } : row,
+);

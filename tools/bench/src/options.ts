@@ -1,100 +1,149 @@
-import { parseArgs, type ParseArgsOptionsConfig } from "node:util";
+import { parseArgs } from "node:util";
+import type { Row, Settings } from "./measuring/row.ts";
 
-export interface BenchOptions {
-  /** The full or partial names of the benchmarks to run. An empty list selects all. */
-  readonly only: readonly string[];
-  /** The factor by which the amount of work is multiplied. */
-  readonly scale: number;
-  readonly json: boolean;
-  readonly list: boolean;
-  readonly help: boolean;
+export interface Options {
+  readonly action: "measure" | "list" | "plan" | "report" | "help";
+  /** The names of rows and groups. */
+  readonly names: readonly string[];
+  /** Each is "kafka", a git ref or the directory of a checkout. */
+  readonly beside: readonly string[];
+  readonly roundsMax: number;
+  readonly settings: Settings;
+  readonly resultsFile: string | undefined;
+  /** True to discard the saved results of the selected rows. */
+  readonly again: boolean;
 }
-
-export const quickScale = 1 / 3;
-
-export const help = `Benchmarks a local cluster of three servers with one client process.
-
-Usage: npm run bench [-- options]
-
-Options:
-  --only NAME     Run only the benchmark NAME, or all whose name contains NAME; can be repeated
-  --quick         Do a third of the work
-  --scale FACTOR  Multiply the amount of work by FACTOR, at most 10 (default: 1)
-  --json          End stdout with one JSON object that has the rows and the calibration
-  --list          List the names of the benchmarks
-  -h, --help      Show this text
-
-Prints a JSON line per benchmark on stdout, and a table at the end. Exits with 1 if a benchmark
-fails or a node's event loop stalls for too long, and with 2 for an invalid option.
-
-Examples:
-  npm run bench -- --quick
-  npm run bench -- --only "rf3 acks=all 1KiB fsync" --json
-`;
 
 /** Reports an invalid command-line option. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
 }
 
+/** The defaults of a single round, which are also the least that may be published. */
+export const fullSettings: Settings = {
+  seconds: 6,
+  samples: 5,
+  leadInSeconds: 1.2,
+  warmUpSeconds: 48,
+  scale: 1,
+};
+
+/** Clusters of the same code differ, so beside a commit, time is better spent on more clusters. */
+const repeatedSettings = { seconds: 2.4, samples: 1, leadInSeconds: 0.8, warmUpSeconds: 12 };
+const repeatedRoundsMax = 6;
+const quickSettings = { seconds: 0.4, samples: 1, leadInSeconds: 0, warmUpSeconds: 0, scale: 0.02 };
+
+export const help = `Measures Sordini, by itself or in turns with Apache Kafka or another version.
+
+Usage: npm run bench -- [ROW or GROUP]... [options]
+
+The default is the group "writes". In parentheses are the defaults, and those beside a commit.
+
+Options:
+  --beside WHAT   Also measure kafka, a commit, last-release or a checkout; can be repeated
+  --results FILE  Save the results after each row. If FILE exists, measure only what it lacks
+  --again         Measure the selected rows again, even if FILE has them
+  --rounds N      Beside a commit, repeat with new clusters at most N times (${repeatedRoundsMax})
+  --seconds N     The measured time of each side in a round (${bothOf("seconds")})
+  --samples N     Divide that time into N samples (${bothOf("samples")})
+  --warm-up N     Warm up each Sordini for N s, and Kafka for 6 N (${bothOf("warmUpSeconds")})
+  --scale FACTOR  Multiply fixed amounts of work by FACTOR (1)
+  --quick         Only check that the rows work. The figures mean little
+  --list          List the rows and their groups
+  --plan          Print what would run, and for how long
+  --report        Print the results in FILE
+  -h, --help      Show this text
+
+It exits with 1 if a row fails or exceeds a limit, and with 2 for an invalid option.
+
+Examples:
+  npm run bench -- writes replays --beside last-release
+  npm run bench -- published --results tools/bench/results.json
+`;
+
+function bothOf(key: keyof typeof repeatedSettings): string {
+  return `${fullSettings[key]}; ${repeatedSettings[key]}`;
+}
+
+const ranges = {
+  rounds: { min: 1, max: 99, isInteger: true },
+  seconds: { min: 0.1, max: 60, isInteger: false },
+  samples: { min: 1, max: 99, isInteger: true },
+  "warm-up": { min: 0, max: 600, isInteger: false },
+  scale: { min: 0.001, max: 10, isInteger: false },
+} as const;
+
 /** Parses the arguments of `npm run bench`. Throws UsageError if they are invalid. */
-export function parseBenchOptions(args: readonly string[]): BenchOptions {
-  const values = parseFlags(args, {
-    only: { type: "string", multiple: true },
-    quick: { type: "boolean" },
-    scale: { type: "string" },
-    json: { type: "boolean" },
-    list: { type: "boolean" },
-    help: { type: "boolean", short: "h" },
-  });
+export function parseOptions(args: readonly string[]): Options {
+  const { values, positionals } = parseFlags(args);
+  const numberOf = (name: keyof typeof ranges, fallback: number): number => {
+    const text = values[name];
+    if (text === undefined) return fallback;
+    const { min, max, isInteger } = ranges[name];
+    const hasForm = (isInteger ? /^\d+$/ : /^\d+(\.\d+)?$/).test(text);
+    if (hasForm && Number(text) >= min && Number(text) <= max) return Number(text);
+    const kind = isInteger ? "an integer" : "a number";
+    throw new UsageError(`--${name} ${text}: expected ${kind} from ${min} to ${max}`);
+  };
+  const action = (["help", "list", "report", "plan"] as const).find((name) => values[name]);
+  if (action === "report" && values.results === undefined) {
+    throw new UsageError("--report needs --results FILE");
+  }
+  // The published pages compare with Kafka, so that group needs no further option.
+  const implied = positionals.includes("published") ? ["kafka"] : [];
+  const beside = [...new Set([...implied, ...(values.beside ?? [])])];
+  // Kafka's warm-up is too long to be repeated.
+  const isRepeated = beside.length > 0 && !beside.includes("kafka");
+  const usual = { ...fullSettings, ...(isRepeated && repeatedSettings) };
+  const defaults = values.quick === true ? quickSettings : usual;
+  const takesAll = action === "list" || action === "report";
   return {
-    only: values.only ?? [],
-    scale: scaleOf(values.scale, values.quick === true),
-    json: values.json ?? false,
-    list: values.list ?? false,
-    help: values.help ?? false,
+    action: action ?? "measure",
+    names: positionals.length > 0 || takesAll ? positionals : ["writes"],
+    beside,
+    roundsMax: numberOf("rounds", isRepeated && values.quick !== true ? repeatedRoundsMax : 1),
+    settings: {
+      seconds: numberOf("seconds", defaults.seconds),
+      samples: numberOf("samples", defaults.samples),
+      leadInSeconds: defaults.leadInSeconds,
+      warmUpSeconds: numberOf("warm-up", defaults.warmUpSeconds),
+      scale: numberOf("scale", defaults.scale),
+    },
+    resultsFile: values.results,
+    again: values.again ?? false,
   };
 }
 
-/**
- * Returns the entries of `all` that `only` selects, in their original order. An exact match takes
- * precedence over partial ones. Throws UsageError if a name matches nothing.
- */
-export function chooseByName<T extends { readonly name: string }>(
-  all: readonly T[],
-  only: readonly string[],
-): readonly T[] {
-  if (only.length === 0) return all;
-  const chosen = new Set<T>();
-  for (const wanted of only) {
-    const exact = all.filter(({ name }) => name === wanted);
-    const found = exact.length > 0 ? exact : all.filter(({ name }) => name.includes(wanted));
-    if (found.length === 0) {
-      const names = all.map(({ name }) => `\n  ${name}`).join("");
-      throw new UsageError(`--only ${wanted}: no benchmark matches. The benchmarks are:${names}`);
-    }
-    for (const each of found) chosen.add(each);
-  }
-  return all.filter((each) => chosen.has(each));
-}
-
-/** Returns the values of the flags in `args`. Throws UsageError if they are invalid. */
-export function parseFlags<const Options extends ParseArgsOptionsConfig>(
-  args: readonly string[],
-  options: Options,
-) {
+function parseFlags(args: readonly string[]) {
+  const [text, flag] = [{ type: "string" }, { type: "boolean" }] as const;
+  const options = {
+    beside: { ...text, multiple: true },
+    results: text,
+    again: flag,
+    rounds: text,
+    seconds: text,
+    samples: text,
+    "warm-up": text,
+    scale: text,
+    quick: flag,
+    list: flag,
+    plan: flag,
+    report: flag,
+    help: { ...flag, short: "h" },
+  } as const;
   try {
-    return parseArgs({ args: [...args], options }).values;
+    return parseArgs({ args: [...args], options, allowPositionals: true });
   } catch (error) {
     throw new UsageError((error as Error).message, { cause: error });
   }
 }
 
-/** Returns the scale factor that `--scale` or `--quick` selects. Throws UsageError if invalid. */
-export function scaleOf(text: string | undefined, isQuick: boolean): number {
-  if (text === undefined) return isQuick ? quickScale : 1;
-  if (isQuick) throw new UsageError("--quick and --scale cannot be used together");
-  const scale = Number(text);
-  if (text.trim() !== "" && scale > 0 && scale <= 10) return scale;
-  throw new UsageError(`--scale ${text}: expected a number above 0, at most 10`);
+/** Returns the rows with these names or groups, or all without any. Throws for an unknown name. */
+export function selectRows(all: readonly Row[], names: readonly string[]): readonly Row[] {
+  const matches = (row: Row, name: string): boolean => [row.name, ...row.groups].includes(name);
+  const unknown = names.find((name) => !all.some((row) => matches(row, name)));
+  if (unknown !== undefined) {
+    throw new UsageError(`${unknown} is neither a row nor a group. --list shows them.`);
+  }
+  return all.filter((row) => names.length === 0 || names.some((name) => matches(row, name)));
 }

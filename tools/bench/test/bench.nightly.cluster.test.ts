@@ -1,53 +1,45 @@
-import { execFile } from "node:child_process";
-import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import { catalog } from "../src/catalog.ts";
+import { missingOf } from "../src/measuring/needs.ts";
+import { selectRows } from "../src/options.ts";
+import { benchCommand } from "./run-bench.ts";
 
-const main = fileURLToPath(new URL("../src/main.ts", import.meta.url));
-const metric = expect.any(Number);
+describe.runIf(process.platform === "linux")("npm run bench", () => {
+  const canRun = (name: string): boolean =>
+    selectRows(catalog, [name]).every(({ needs }) => missingOf(needs).length === 0);
+  const names = ["brokers", "clients", "serdes", "console", "streams", "files", "queues"];
 
-function bench(...args: readonly string[]): Promise<{ stdout: string; stderr: string }> {
-  return promisify(execFile)(process.execPath, [main, ...args]);
-}
+  test.each([...names, "one-server-records", "hostile"].filter(canRun))(
+    "a quick run of %s has every metric",
+    async (name) => {
+      using bench = benchCommand();
+      await bench.run(`${name} --quick`);
+      for (const row of selectRows(catalog, [name])) {
+        const sides = Object.values(bench.rows()[row.name]?.[0] ?? {});
+        expect(Object.keys(sides[0]?.[0] ?? {})).toEqual(
+          expect.arrayContaining(Object.keys(row.metrics)),
+        );
+      }
+    },
+  );
 
-test("a small run prints a JSON line per benchmark and then a summary object", async () => {
-  const names = ["rf3 acks=all 1KiB fsync", "rf3 acks=all 100B fsync", "rss idle"];
-  const only = names.flatMap((name) => ["--only", name]);
-  const { stdout, stderr } = await bench(...only, "--scale", "0.001", "--json");
-  const lines = stdout
-    .trim()
-    .split("\n")
-    .map((line): unknown => JSON.parse(line));
-  const rows = lines.slice(0, -1);
-  expect(lines.at(-1)).toEqual({
-    rows,
-    calibration: expect.objectContaining({
-      loopbackMbPerS: metric,
-      diskMbPerS: metric,
-      crc32cGbPerS: metric,
-      memcpyGbPerS: metric,
-      node: process.version,
-      cpus: metric,
-    }),
+  test.runIf(canRun("writes"))("a run beside a checkout continues where it ended", async () => {
+    using bench = benchCommand();
+    await bench.run("one-by-one --beside . --quick");
+    const [first] = bench.rows()["one-by-one"]!;
+    const { stdout } = await bench.run("one-by-one --beside . --quick --rounds 2");
+    const rounds = bench.rows()["one-by-one"]!;
+    expect(rounds[0]).toEqual(first);
+    expect(rounds.map((round) => Object.keys(round).join())).toEqual(["Sordini,.", ".,Sordini"]);
+    expect((await bench.run("--report")).stdout).toBe(stdout);
+    await expect(bench.run("one-by-one --quick")).rejects.toMatchObject({ code: 2 });
   });
-  expect(rows).toEqual([
-    expect.objectContaining({
-      name: names[0],
-      mbPerS: metric,
-      recordsPerS: metric,
-      p50Ms: metric,
-      p99Ms: metric,
-      clientCpuSPerGb: metric,
-    }),
-    expect.objectContaining({ name: names[1], mbPerS: metric, p50Ms: metric }),
-    expect.objectContaining({ name: names[2], mbPerS: null, p50Ms: null, p99Ms: null }),
-  ]);
-  expect(stderr).toContain("records/s");
-});
 
-test("an unknown option is reported and exits with code 2", async () => {
-  await expect(bench("--fast")).rejects.toMatchObject({
-    code: 2,
-    stderr: expect.stringContaining("bench: Unknown option '--fast'"),
+  test("a row without its prerequisite is skipped, with the reason", async () => {
+    using bench = benchCommand();
+    const { stderr } = await bench.run("steady console-search failover --plan", { PATH: "" });
+    expect(stderr).toContain("SKIPPED: steady needs Go");
+    expect(stderr).toContain("SKIPPED: console-search needs kcat");
+    expect(stderr).toContain("Rows: failover\n");
   });
 });

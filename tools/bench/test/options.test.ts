@@ -1,58 +1,56 @@
 import { expect, test } from "vitest";
-import { chooseByName, parseBenchOptions, UsageError } from "../src/options.ts";
+import { catalog } from "../src/catalog.ts";
+import { fullSettings, parseOptions, selectRows, UsageError } from "../src/options.ts";
+import { publishedNames } from "../src/report/published.ts";
+import { expectedSeconds } from "../src/rounds.ts";
+import { kafka } from "../src/systems/clusters.ts";
+import { ownVersion } from "../src/systems/versions.ts";
 
-test("options have defaults", () => {
-  expect(parseBenchOptions([])).toEqual({
-    only: [],
-    scale: 1,
-    json: false,
-    list: false,
-    help: false,
-  });
+const parse = (line: string) => parseOptions(line.split(" ").filter((word) => word !== ""));
+const namesOf = (...names: string[]) => selectRows(catalog, names).map(({ name }) => name);
+
+test("the default is one round of the writes", () => {
+  expect(parse("")).toMatchObject({ names: ["writes"], roundsMax: 1, settings: fullSettings });
 });
 
-test("every option is parsed", () => {
-  const args = ["--only", "a b", "--only", "c", "--scale", "0.5", "--json", "--list", "-h"];
-  expect(parseBenchOptions(args)).toEqual({
-    only: ["a b", "c"],
-    scale: 0.5,
-    json: true,
-    list: true,
-    help: true,
+test("only a comparison with a commit has rounds, and an option overrides its defaults", () => {
+  expect(parse("--beside main --seconds 0.5")).toMatchObject({
+    roundsMax: 6,
+    settings: { seconds: 0.5, samples: 1 },
   });
-});
-
-test("--quick does a third of the work", () => {
-  expect(parseBenchOptions(["--quick"]).scale).toBeCloseTo(1 / 3);
+  expect(parse("--beside main --beside kafka").roundsMax).toBe(1);
 });
 
 test.each([
-  [["--scale", "0"], "--scale 0: expected a number above 0, at most 10"],
-  [["--scale", "all"], "--scale all: expected a number above 0, at most 10"],
-  [["--scale", ""], "--scale : expected a number above 0, at most 10"],
-  [["--scale", "11"], "--scale 11: expected a number above 0, at most 10"],
-  [["--quick", "--scale", "1"], "--quick and --scale cannot be used together"],
-  [["--onyl", "a"], "Unknown option '--onyl'"],
-  [["consume"], "Unexpected argument 'consume'"],
-])("%j is rejected", (args, message) => {
-  expect(() => parseBenchOptions(args)).toThrow(UsageError);
-  expect(() => parseBenchOptions(args)).toThrow(message);
+  ["--rounds 1.5", "--rounds 1.5: expected an integer from 1 to 99"],
+  ["--seconds 0", "--seconds 0: expected a number from 0.1 to 60"],
+  ["--warm-up 8s", "--warm-up 8s: expected a number"],
+  ["--report", "--report needs --results FILE"],
+  ["--fast", "Unknown option '--fast'"],
+])("%s is refused", (line, message) => {
+  expect(() => parse(line)).toThrow(UsageError);
+  expect(() => parse(line)).toThrow(message);
 });
 
-const rows = ["rf3 fsync", "rf3 fsync 1000 partitions", "consume"].map((name) => ({ name }));
-
-test.each([
-  ["no name selects all", [], ["rf3 fsync", "rf3 fsync 1000 partitions", "consume"]],
-  ["a full name selects only that benchmark", ["rf3 fsync"], ["rf3 fsync"]],
-  ["a partial name selects every match", ["rf3"], ["rf3 fsync", "rf3 fsync 1000 partitions"]],
-  ["several names keep the catalog's order", ["consume", "rf3 fsync"], ["rf3 fsync", "consume"]],
-  ["a benchmark is selected only once", ["cons", "consume"], ["consume"]],
-])("--only: %s", (_case, only, expected) => {
-  expect(chooseByName(rows, only).map(({ name }) => name)).toEqual(expected);
+test("names and groups select rows once each, in the order of the catalog", () => {
+  expect(namesOf("console", "json-lz4", "console-search")).toEqual([
+    "json-lz4",
+    "console-filter",
+    "console-search",
+  ]);
+  expect(() => namesOf("json")).toThrow("json is neither a row nor a group");
 });
 
-test("--only lists the benchmarks if none matches", () => {
-  expect(() => chooseByName(rows, ["rf5"])).toThrow(
-    "--only rf5: no benchmark matches. The benchmarks are:\n  rf3 fsync\n",
-  );
+test("no two rows, and no row and group, have the same name", () => {
+  const names = [...namesOf(), ...new Set(catalog.flatMap(({ groups }) => groups))];
+  expect(new Set(names).size).toBe(names.length);
+});
+
+test("the published rows exist, run beside Kafka, and are expected to fit in half an hour", () => {
+  expect(namesOf("published").toSorted()).toEqual(publishedNames.toSorted());
+  const { names, beside, settings, roundsMax } = parse("published");
+  expect(beside).toEqual(["kafka"]);
+  const systems = [ownVersion("Sordini", { isBuilt: true }), kafka];
+  const plan = { rows: selectRows(catalog, names), systems, settings, roundsMax };
+  expect(expectedSeconds(plan, { roundsOf: () => [], add: () => undefined })).toBeLessThan(1800);
 });

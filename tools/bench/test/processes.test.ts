@@ -1,50 +1,34 @@
-import { execFileSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import os from "node:os";
-import { expect, test } from "vitest";
-import { CpuMeter, cpuSecondsOf, BackgroundLoadMeter, rssMbOf } from "../src/processes.ts";
+import { describe, expect, test } from "vitest";
+import { Child } from "../src/measuring/child.ts";
+import { cpuSecondsOf, familyCpuSecondsOf, memoryMbOf } from "../src/measuring/processes.ts";
 
-const hasProc = process.platform === "linux" && existsSync("/proc/self/stat");
-/** This is above the largest pid of any kernel. */
-const unusedPid = 2 ** 30;
-
-test.runIf(hasProc)(
-  "/proc shows this process's CPU time and about the RSS that Node reports",
-  () => {
+describe.runIf(process.platform === "linux")("a measured process", () => {
+  test("has its CPU time and memory in /proc", () => {
     expect(cpuSecondsOf(process.pid)).toBeGreaterThan(0);
-    const rssMb = process.memoryUsage.rss() / 1e6;
-    expect(rssMbOf(process.pid)).toBeGreaterThan(rssMb * 0.8);
-    expect(rssMbOf(process.pid)).toBeLessThan(rssMb * 1.25);
-  },
-);
+    const ratio = memoryMbOf(process.pid, "VmRSS") / (process.memoryUsage.rss() / 1e6);
+    expect(ratio).toBeGreaterThan(0.8);
+    expect(ratio).toBeLessThan(1.25);
+  });
 
-test("the metrics of a nonexistent process are null", () => {
-  expect(cpuSecondsOf(unusedPid)).toBeNull();
-  expect(rssMbOf(unusedPid)).toBeNull();
-  expect(new CpuMeter([unusedPid]).perGb(1e9).brokerCpuSPerGb).toBeNull();
+  test("counts towards its parent's family while it runs", async () => {
+    const work = "while (process.cpuUsage().user < 200_000); process.stdin.pipe(process.stdout)";
+    const childSeconds = () => familyCpuSecondsOf(process.pid) - cpuSecondsOf(process.pid);
+    const before = childSeconds();
+    await using child = new Child("The worker", [process.execPath, "-e", work]);
+    expect(await child.request({ turn: 1 })).toEqual({ turn: 1 });
+    expect(childSeconds() - before).toBeGreaterThan(0.15);
+  });
+
+  test("is ended even if it is paused", async () => {
+    const child = new Child("cat", ["cat"]);
+    await child.request("ready");
+    child.pause();
+    await child[Symbol.asyncDispose]();
+    expect(() => child.checkRunning()).toThrow("cat has exited");
+  });
+
+  test("reports its stderr if it exits instead of responding", async () => {
+    await using child = new Child("The load", ["sh", "-c", "echo no broker >&2"]);
+    await expect(child.request(1)).rejects.toThrow(/The load has exited:.*no broker/s);
+  });
 });
-
-test("CPU seconds are reported per 10^9 bytes", () => {
-  const meter = new CpuMeter([]);
-  const few = meter.perGb(2e9).clientCpuSPerGb;
-  const many = meter.perGb(1e9).clientCpuSPerGb;
-  expect(many).toBeGreaterThanOrEqual(2 * few);
-});
-
-test.runIf(hasProc)("the CPU time of an exited child is not background load", () => {
-  const allBefore = busySeconds();
-  const startedMs = performance.now();
-  const others = new BackgroundLoadMeter();
-  const work =
-    "while (process.cpuUsage().user < 300_000); console.log(process.cpuUsage().user / 1e6);";
-  const childSeconds = Number(execFileSync(process.execPath, ["-e", work], { encoding: "utf8" }));
-  const othersSeconds = ((others.cores() ?? 0) * (performance.now() - startedMs)) / 1000;
-  // Both sides include real background load. The margin covers the counters' 10 ms resolution.
-  expect(othersSeconds).toBeLessThanOrEqual(busySeconds() - allBefore - childSeconds + 0.1);
-});
-
-/** Returns the CPU seconds of all programs on all cores. */
-function busySeconds(): number {
-  const busyMs = os.cpus().map(({ times }) => times.user + times.nice + times.sys + times.irq);
-  return busyMs.reduce((sum, ms) => sum + ms, 0) / 1000;
-}

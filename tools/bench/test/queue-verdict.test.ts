@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { verdictOf } from "../src/queues/scenarios/verdict.ts";
+import { verdictOf } from "../src/rows/scenarios/verdict.ts";
 
 const ideal = { succeeded: 10, dead: 0, starts: 10 };
 

@@ -1,20 +1,15 @@
-import { execFile } from "node:child_process";
-import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
 import { expect, test } from "vitest";
-
-const main = fileURLToPath(new URL("../src/request-cost/main.ts", import.meta.url));
+import { benchCommand } from "./run-bench.ts";
 
 // Each limit is about 15 % above the measured figure. If one is exceeded, run
-// `npm run task bench:requests -- --functions` before and after the change to find the cause.
-test.each([
+// `npm run bench -- requests` before and after the change to find the cause.
+test.runIf(process.platform === "linux").each([
   ["many-waiting", 40_000],
   ["fan-out", 14_000],
 ])("a request of %s allocates at most %i bytes in all three brokers", async (name, bytesMax) => {
-  // The benchmark runs in a process of its own, because Vitest rewrites the modules that it loads.
-  const args = [main, "--only", name, "--scale", "0.3"];
-  const { stdout } = await promisify(execFile)(process.execPath, args);
-  const bytes = Number(/(\d+) {2}total/.exec(stdout)?.[1]);
+  using bench = benchCommand();
+  await bench.run(`requests-${name} --scale 0.3`);
+  const bytes = bench.rows()[`requests-${name}`]?.[0]?.["Sordini"]?.[0]?.["bytes"];
   expect(bytes).toBeGreaterThan(1000);
   expect(bytes).toBeLessThanOrEqual(bytesMax);
 });

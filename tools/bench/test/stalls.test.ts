@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { expect, test } from "vitest";
-import { LongestStall, stallProbeLauncher } from "../src/stalls.ts";
+import { LongestStall, stallProbeLauncher } from "../src/measuring/probes.ts";
 
 test("take returns the longest reported stall and resets it", () => {
   const stalls = new LongestStall();

@@ -1,5 +1,4 @@
-// The entry point of `npm run task bench:control-plane`. tools/bench/README.md explains the
-// columns.
+// The entry point of `npm run task sim:scale`.
 
 import { UsageError, wholeNumber } from "./cli/flags.ts";
 import { type ClusterSize, topicPartitions } from "./scale/large-cluster.ts";
@@ -12,18 +11,23 @@ import { type Row, tableOf } from "./scale/table.ts";
  */
 const defaultSizes = ["10x10000", "30x30000", "100x10000"];
 
-const help = `Usage: npm run task bench:control-plane -- [BROKERSxPARTITIONS]...
+const help = `Usage: npm run task sim:scale -- [BROKERSxPARTITIONS]...
 
 Simulates a cluster of each size, and prints the work that a metadata change, a broker failure
 and a controller failover cause. The default sizes are ${defaultSizes.join(", ")}.
 They take two minutes of CPU. 100x100000 needs ten minutes and 5 GB of memory.
+
+Each scenario includes ten virtual seconds of heartbeats, so compare it with "idle". Records are
+the committed metadata records. Visits are the partitions and map entries read from a metadata
+image. KB is the metadata that brokers receive. Log sizes counts the logs in the first disk report
+of each new session. The counts are the same in every run, and CPU times include the simulator.
 `;
 
 try {
   await main(process.argv.slice(2));
 } catch (error) {
   if (!(error instanceof UsageError)) throw error;
-  process.stderr.write(`bench:control-plane: ${error.message}\n`);
+  process.stderr.write(`sim:scale: ${error.message}\n`);
   process.exitCode = 2;
 }
 

@@ -12,6 +12,8 @@ export interface InstalledCommit extends Disposable {
 }
 
 const run = promisify(execFile);
+/** The tag or commit that `last-release` means. Update it after each release. */
+const lastRelease = "5205732ef";
 /** The root of this checkout. */
 export const repository = join(import.meta.dirname, "..", "..", "..", "..");
 
@@ -41,7 +43,9 @@ export function serverProgramIn(directory: string): string {
   return join(directory, "packages/server/bin/server.js");
 }
 
-function commitOf(ref: string): Promise<string | null> {
+/** Returns the abbreviated hash of a git ref or of `last-release`, or null if it is unknown. */
+export function commitOf(name: string): Promise<string | null> {
+  const ref = name === "last-release" ? lastRelease : name;
   const args = ["rev-parse", "--short", "--verify", "--end-of-options", `${ref}^{commit}`];
   return run("git", args, { cwd: repository }).then(
     ({ stdout }) => stdout.trim(),

@@ -3,9 +3,6 @@ import { UsageError } from "@sordini/sim";
 import { loadFrom, type Sdk } from "../sdk.ts";
 import { type InstalledCommit, installCommit } from "./install-commit.ts";
 
-/** The tag or commit that `--upgrade-from last-release` means. Update it after each release. */
-const lastRelease = "5205732ef";
-
 /** An earlier commit and its SDK, because clients are upgraded after the brokers. */
 export interface OldVersion extends InstalledCommit {
   readonly sdk: Sdk;
@@ -13,8 +10,7 @@ export interface OldVersion extends InstalledCommit {
 }
 
 /** Installs a git ref or `last-release` from its own lockfile. Throws UsageError if unknown. */
-export async function installOldVersion(from: string): Promise<OldVersion> {
-  const ref = from === "last-release" ? lastRelease : from;
+export async function installOldVersion(ref: string): Promise<OldVersion> {
   const installed = await installCommit(ref);
   if (installed === null) {
     throw new UsageError(

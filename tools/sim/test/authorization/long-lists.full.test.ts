@@ -11,7 +11,7 @@ import {
 } from "../../src/authorization/index.ts";
 import { MatrixCluster, superUser, userWithoutAcls } from "./matrix-cluster.ts";
 
-// These tests fill each list of each request and call. `npm run task bench:hostile` measures the
+// These tests fill each list of each request and call. `npm run bench -- hostile` measures the
 // time and the memory that the same requests cost.
 
 let cluster: MatrixCluster;

@@ -1,0 +1,140 @@
+// `npm run gen` derives the published figures from one results file, so that they cannot disagree.
+// scripts/docs.test.ts fails if a document is out of date.
+
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { markdownTable } from "@sordini/sim/markdown-table";
+import { catalog } from "../catalog.ts";
+import { readResults, type Results } from "../measuring/results.ts";
+import { ownSide, type Settings } from "../measuring/row.ts";
+import { fullSettings } from "../options.ts";
+import { kafka } from "../systems/clusters.ts";
+import { describeCosts, describePartitionLimit } from "./capacity.ts";
+import { brokerChart, clientChart, describeHeadlines } from "./headlines.ts";
+import { brokerSections, otherSections, publishedNames } from "./published.ts";
+import { describeConditions, formatNumber, formatRatio, linesOf, verdictOf } from "./tables.ts";
+import type { Line } from "./tables.ts";
+
+const resultsFile = "tools/bench/results.json";
+
+/**
+ * Returns the correct content of each file that shows benchmark results, by its path from the
+ * repository's `root`. Without a results file, the documents stay as they are. Throws if the
+ * results are unfair or lack a headline's row, or if a document lacks its delimiters.
+ */
+export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
+  if (!existsSync(join(root, resultsFile))) return new Map();
+  const results = readResults(join(root, resultsFile));
+  const problem = checkPublishable(results);
+  if (problem !== null) throw new Error(`Cannot publish ${resultsFile}: ${problem}`);
+  return documentsOf(results, (path) => readFileSync(join(root, path), "utf8"));
+}
+
+/** Returns the reason not to publish the results, or null. Short runs have flattered Sordini. */
+export function checkPublishable({ settings, versions }: Results): string | null {
+  const sides = Object.keys(versions).join(" and ");
+  if (sides !== `${ownSide} and ${kafka.side}`) return `it compares ${sides}.`;
+  const keys = Object.keys(fullSettings) as (keyof Settings)[];
+  const reduced = keys.find((key) => settings[key] < fullSettings[key]);
+  if (reduced === undefined) return null;
+  return `its ${reduced} is ${settings[reduced]}, and must be at least ${fullSettings[reduced]}.`;
+}
+
+/** Returns the documents for any results. `read` returns the current text at a path. */
+export function documentsOf(results: Results, read: (path: string) => string): Map<string, string> {
+  const linesIn = (names: readonly string[]): readonly Line[] => {
+    const rows = names.flatMap((name) => catalog.filter((row) => row.name === name));
+    return linesOf(rows, results).filter(({ metric }) => metric.isDetail !== true);
+  };
+  const brokers = linesIn(Object.values(brokerSections).flat());
+  const clients = linesIn(otherSections.clients);
+  const sections = Object.entries(brokerSections).flatMap(([title, names]) => [
+    [`**${title}**`],
+    ...linesIn(names).map((line) => cellsOf(line, { namesPeer: false })),
+  ]);
+  const peerTable = (names: readonly string[]): string =>
+    comparisonTable(
+      linesIn(names).map((line) => cellsOf(line, { namesPeer: true })),
+      "Its figure",
+    );
+  const missing = publishedNames.filter((name) => !(name in results.rows));
+  const gaps = missing.length === 0 ? "" : ` These rows are missing: ${missing.join(", ")}.`;
+  const sectionsByPath = {
+    "README.md": { headlines: describeHeadlines(brokers, results) },
+    "docs/performance.md": {
+      conditions: `${describeConditions(results)}${gaps}`,
+      brokers: comparisonTable(sections, kafka.side),
+      clients: clientTable(clients),
+      serdes: peerTable(otherSections.serdes),
+      streams: peerTable(otherSections.streams),
+      files: peerTable(otherSections.files),
+      console: peerTable(otherSections.console),
+    },
+    "docs/operations/sizing.md": {
+      costs: describeCosts(results),
+      "partition-limit": describePartitionLimit(results),
+    },
+  };
+  const pages = Object.entries(sectionsByPath).map(([path, contents]) => {
+    return [path, replaceSections({ path, text: read(path) }, contents)] as const;
+  });
+  return new Map([
+    ...pages,
+    ["docs/images/versus-kafka.svg", brokerChart(brokers, results)],
+    ["docs/images/node-clients.svg", clientChart(clients, results)],
+  ]);
+}
+
+function comparisonTable(cells: readonly (readonly string[])[], peerTitle: string): string {
+  if (cells.length === 0) return "Nothing was measured.";
+  const titles = ["Measurement", ownSide, "Beside", peerTitle, "Ratio", `${ownSide} is`];
+  return markdownTable([titles, ...cells]);
+}
+
+/** Only a row's first line has its title, so that the lines of one row read as a block. */
+function cellsOf(line: Line, { namesPeer }: { readonly namesPeer: boolean }): readonly string[] {
+  const { row, key, metric, ours } = line;
+  const isFirst = Object.keys(row.metrics)[0] === key;
+  const what = [metric.label, metric.unit].filter(Boolean).join(", ");
+  const own = [isFirst ? `${row.title} (\`${row.name}\`): ${what}` : `… ${what}`];
+  const [other] = line.others;
+  if (other === undefined) return [...own, formatNumber(ours.value)];
+  return [
+    ...own,
+    formatNumber(ours.value),
+    namesPeer ? other.side : "",
+    formatNumber(other.value),
+    formatRatio(other.ratio),
+    verdictOf(other.ratio, metric.better),
+  ];
+}
+
+/** Returns a table with one line for each program, and one column for each metric. */
+function clientTable(lines: readonly Line[]): string {
+  const cells = [...Map.groupBy(lines, ({ row }) => row)].flatMap(([row, metrics]) => {
+    const columns = metrics.map(({ ours, others }) => [ours, ...others]);
+    const programs = (columns[0] ?? []).map(({ side, ratio }, index) => {
+      const figures = columns.map((column) => formatNumber(column[index]?.value ?? Number.NaN));
+      return [side, ...figures, formatRatio(ratio)];
+    });
+    return [[`**${row.title}**`], ...programs];
+  });
+  if (cells.length === 0) return "Nothing was measured.";
+  const titles = ["Client", "Records/s", "CPU µs/record", "Peak MB", "Sordini's rate over it"];
+  return markdownTable([titles, ...cells]);
+}
+
+/** Replaces the text between each section's delimiters. Throws if a section has no delimiters. */
+export function replaceSections(
+  { path, text }: { readonly path: string; readonly text: string },
+  sections: Readonly<Record<string, string>>,
+): string {
+  return Object.entries(sections).reduce((page, [name, content]) => {
+    const opening = `<!-- npm run gen: ${name} -->`;
+    const closing = `<!-- end of ${name} -->`;
+    const start = page.indexOf(opening);
+    const end = page.indexOf(closing, start);
+    if (start < 0 || end < 0) throw new Error(`${path} needs the lines ${opening} and ${closing}`);
+    return `${page.slice(0, start)}${opening}\n\n${content}\n\n${page.slice(end)}`;
+  }, text);
+}

@@ -1,0 +1,151 @@
+// This file lets the same program take turns in each of Node's Kafka clients, against one broker.
+
+import { setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import { run } from "@sordini/compat/install";
+import manifest from "../../../package.json" with { type: "json" };
+import { Child } from "../../measuring/child.ts";
+import { type Bench, type Figures, log, ownSide, type Row } from "../../measuring/row.ts";
+import { type Contender, takeTurns, totalOf } from "../../measuring/turns.ts";
+import { type Cluster, kafka } from "../../systems/clusters.ts";
+import { installPackages } from "../../systems/packages.ts";
+import { createTopic } from "../../systems/topics.ts";
+import { once } from "../../systems/versions.ts";
+import { warmUpOf } from "../brokers/load-row.ts";
+import { bulk, manyWaiting, steady } from "../brokers/writes.ts";
+import type { Target } from "./drivers.ts";
+import { type ClientName, tunable, tunedSuffix, type Workload, workloads } from "./programs.ts";
+import type { Usage } from "./worker.ts";
+
+interface Library {
+  readonly side: string;
+  readonly client: ClientName;
+  /** The path or the name of the client's module. */
+  readonly module: string;
+}
+
+type Turn = Usage & { readonly seconds: number };
+
+const confluent = { name: "@confluentinc/kafka-javascript", version: "1.11.1" };
+/** Consuming costs less than sending, so the input is what the SDK sends in this many runs. */
+const inputRuns = 3;
+
+export const clientRows: readonly Row[] = Object.entries(workloads).map(
+  ([workload, { title }]) => ({
+    name: `clients-${workload}`,
+    title,
+    groups: ["clients"],
+    needs: ["go"],
+    peers: {
+      kafkajs: manifest.dependencies.kafkajs,
+      Confluent: confluent.version,
+      Platformatic: manifest.dependencies["@platformatic/kafka"],
+    },
+    metrics: {
+      rate: { unit: "records/s", better: "higher" },
+      cpuUs: { unit: "CPU µs/record", better: "lower" },
+      peakMb: { unit: "peak MB", better: "lower", isPeak: true },
+    },
+    warmUps: [bulk, manyWaiting, steady].map(warmUpOf),
+    seconds({ versions, settings }) {
+      const peerRuns = workload === "consume" ? 6 + inputRuns : 4.3;
+      return (versions.length + peerRuns) * (1 + settings.leadInSeconds + settings.seconds);
+    },
+    measure: (bench) => measure(workload as Workload, bench),
+  }),
+);
+
+/** The broker is Kafka's if there is one, so that it favors no client. */
+async function measure(workload: Workload, bench: Bench) {
+  const { clusters, settings } = bench;
+  const clusterOf = (wanted: string) => clusters.find(({ side }) => side === wanted);
+  const cluster = (clusterOf(kafka.side) ?? clusterOf(ownSide)) as Cluster;
+  const libraries = await librariesOf(bench);
+  await using stack = new AsyncDisposableStack();
+  const layout = { partitions: 6, replicas: [cluster.nodes[0].nodeId], staysEmpty: true };
+  const { name: topic } = stack.use(await createTopic(cluster, layout));
+  const target = { bootstrap: cluster.bootstrap.split(",")[0] as string, topic, isTuned: false };
+  let inputRecords = Infinity;
+  if (workload === "consume") {
+    const sdk = libraries.find(({ side }) => side === ownSide) as Library;
+    await using filler = await start(ownSide, { ...target, ...sdk, workload: "chunks" });
+    const runSeconds = 0.5 + settings.leadInSeconds + settings.seconds;
+    inputRecords = (await filler.turn(inputRuns * runSeconds)).records;
+    // The kernel would otherwise write the input to the disk during a turn.
+    await run("sync", ["--file-system", cluster.nodes[0].dataDirectory]);
+  }
+  const programs: (Contender<Turn> & { totalRecords(): number })[] = [];
+  for (const library of libraries) {
+    for (const isTuned of tunable[library.client].includes(workload) ? [false, true] : [false]) {
+      const side = isTuned ? `${library.side}${tunedSuffix}` : library.side;
+      programs.push(stack.use(await start(side, { ...target, ...library, workload, isTuned })));
+    }
+  }
+  const samples = await takeTurns(programs, { ...settings, figuresOf });
+  const idle = programs.find((program) => program.totalRecords() >= inputRecords);
+  if (idle !== undefined) throw new Error(`${idle.side} has reached the end of its input`);
+  return samples;
+}
+
+/** A program is paused between turns, because a client also works in the background. */
+async function start(side: string, job: Target) {
+  await using stack = new AsyncDisposableStack();
+  const worker = fileURLToPath(new URL("./worker.ts", import.meta.url));
+  const child = stack.use(new Child(side, [process.execPath, worker]));
+  await child.request(job);
+  child.pause();
+  let totalRecords = 0;
+  const turn = async (seconds: number): Promise<Turn> => {
+    const startedMs = performance.now();
+    child.resume();
+    await sleep(seconds * 1000);
+    const usage = await child.request<Usage>("report");
+    child.pause();
+    totalRecords += usage.records;
+    return { ...usage, seconds: (performance.now() - startedMs) / 1000 };
+  };
+  const kept = stack.move();
+  const dispose = (): Promise<void> => kept.disposeAsync();
+  return { side, turn, totalRecords: () => totalRecords, [Symbol.asyncDispose]: dispose };
+}
+
+/** A client with large fetches may finish no record in a short sample, which counts as one. */
+function figuresOf(turns: readonly Turn[]): Figures {
+  const records = Math.max(1, totalOf(turns, "records"));
+  return {
+    rate: records / totalOf(turns, "seconds"),
+    cpuUs: (totalOf(turns, "cpuSeconds") * 1e6) / records,
+    peakMb: Math.max(...turns.map(({ peakMb }) => peakMb)),
+  };
+}
+
+async function librariesOf({ versions }: Bench): Promise<readonly Library[]> {
+  const libraries: Library[] = [];
+  for (const version of versions) {
+    libraries.push({
+      side: version.side,
+      client: "sordini",
+      module: (await version.programs()).sdk,
+    });
+  }
+  return [
+    ...libraries,
+    { side: "kafkajs", client: "kafkajs", module: "kafkajs" },
+    ...(await installConfluent()),
+    { side: "Platformatic", client: "platformatic", module: "@platformatic/kafka" },
+  ];
+}
+
+/** This client downloads or compiles a native module, which is not possible on every machine. */
+const installConfluent = once(async (): Promise<readonly Library[]> => {
+  try {
+    const { name, version } = confluent;
+    const load = await installPackages([`${name}@${version}`], { runsScripts: true });
+    const module = load.resolve(name);
+    await run(process.execPath, [module]);
+    return [{ side: "Confluent", client: "confluent", module }];
+  } catch (error) {
+    log(`SKIPPED: Confluent's client cannot be installed. ${(error as Error).message.slice(-500)}`);
+    return [];
+  }
+});
