@@ -1,5 +1,6 @@
 // This file lets the same program take turns in each of Node's Kafka clients, against one broker.
 
+import { dirname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { run } from "@sordini/compat/install";
@@ -136,16 +137,25 @@ async function librariesOf({ versions }: Bench): Promise<readonly Library[]> {
   ];
 }
 
-/** This client downloads or compiles a native module, which is not possible on every machine. */
+/**
+ * This client needs a native module. Compiling that takes many minutes, so a run only tries to
+ * download it, and otherwise says how to compile it.
+ */
 const installConfluent = once(async (): Promise<readonly Library[]> => {
+  const { name, version } = confluent;
+  const load = await installPackages([`${name}@${version}`]);
+  const module = load.resolve(name);
+  const directory = dirname(load.resolve(`${name}/package.json`));
   try {
-    const { name, version } = confluent;
-    const load = await installPackages([`${name}@${version}`], { runsScripts: true });
-    const module = load.resolve(name);
+    const download = () => run("npx", ["--no", "node-pre-gyp", "install"], { directory });
+    await run(process.execPath, [module]).catch(download);
     await run(process.execPath, [module]);
     return [{ side: "Confluent", client: "confluent", module }];
   } catch (error) {
-    log(`SKIPPED: Confluent's client cannot be installed. ${(error as Error).message.slice(-500)}`);
+    log(
+      `SKIPPED: Confluent's client has no native module: ${(error as Error).message.slice(-200)}`,
+    );
+    log(`To compile it, run "npm run install" in ${directory}`);
     return [];
   }
 });
