@@ -8,6 +8,8 @@ export const supports = {
   execve: !isWindows,
   /** A directory can be opened and synced. NTFS journals its entries instead. */
   directorySync: !isWindows,
+  /** A file can be reopened through /proc, and written past the page cache. */
+  directIo: process.platform === "linux",
   /** Pipes and sockets can be polled. On Windows, a read takes its buffer before data arrives. */
   nonBlockingIo: !isWindows,
   /** Files have permission bits. On Windows, they inherit the access list of their directory. */

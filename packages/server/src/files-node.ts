@@ -6,30 +6,19 @@ import {
   type DirectoryEntry,
   type File,
   FileError,
-  type FileErrorCode,
   type FileLock,
   type Files,
   type LockRefusal,
   type OpenMode,
 } from "@sordini/storage";
 import { lockDirectory } from "./ports/directory-lock.ts";
+import { codeOf, fileErrorOf, withFileErrors } from "./ports/file-errors.ts";
+import { type FsyncObserver, NodeFile } from "./ports/node-file.ts";
 import { shortCalls } from "./ports/short-calls.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
 import { withBulkThread } from "./ports/thread-pool.ts";
 
 const fsync = promisify(fs.fsync);
-const ftruncate = promisify(fs.ftruncate);
-const read = promisify(fs.read);
-const writev = promisify(fs.writev);
-
-/**
- * Writes up to this size are synchronous. With a warm page cache they take about 16 us, while a
- * round trip to the thread pool takes 20 us.
- */
-const syncWriteBytesMax = 64 * 1024;
-
-/** All files share this buffer, which is safe because only synchronous writes use it. */
-const scratch = Buffer.allocUnsafeSlow(syncWriteBytesMax);
 
 const { O_RDONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC } = fs.constants;
 const openFlags = {
@@ -42,11 +31,6 @@ const openFlags = {
 /** Other accounts must not read records or credentials. The usual umask leaves 640 and 750. */
 const modes = { file: 0o660, directory: 0o770 };
 
-export interface FsyncObserver {
-  /** The duration includes the wait for a thread of Node's pool. */
-  onFsync(durationMs: number): void;
-}
-
 /** Implements the `Files` port with the operating system's file system. */
 export class NodeFiles implements Files {
   readonly #observer: FsyncObserver | undefined;
@@ -57,7 +41,12 @@ export class NodeFiles implements Files {
 
   async open(path: string, mode: OpenMode): Promise<File> {
     const descriptor = await withFileErrors(path, () => openFile(path, openFlags[mode]));
-    return new NodeFile(path, descriptor, this.#observer);
+    return new NodeFile({
+      path,
+      descriptor,
+      isWritable: mode !== "read",
+      observer: this.#observer,
+    });
   }
 
   // Directory entries are usually cached, so synchronous calls are cheaper than the thread pool.
@@ -130,86 +119,6 @@ export class NodeFiles implements Files {
   }
 }
 
-class NodeFile implements File {
-  readonly #path: string;
-  readonly #descriptor: number;
-  readonly #observer: FsyncObserver | undefined;
-
-  constructor(path: string, descriptor: number, observer: FsyncObserver | undefined) {
-    this.#observer = observer;
-    this.#path = path;
-    this.#descriptor = descriptor;
-  }
-
-  write(buffers: readonly Uint8Array[], position: number): void | Promise<void> {
-    let sizeBytes = 0;
-    for (const buffer of buffers) sizeBytes += buffer.length;
-    if (sizeBytes > syncWriteBytesMax) return this.#writeAsync({ buffers, position, sizeBytes });
-    // Node spends more time on each buffer of a vectored write than copying a small one takes.
-    const bytes = buffers.length === 1 ? (buffers[0] as Uint8Array) : joinedInScratch(buffers);
-    try {
-      for (let done = 0; done < sizeBytes;) {
-        done += fs.writeSync(this.#descriptor, bytes, done, sizeBytes - done, position + done);
-      }
-    } catch (error) {
-      throw fileErrorOf(this.#path, error);
-    }
-  }
-
-  read(range: { position: number; length: number }): Promise<Uint8Array> {
-    return withBulkThread(() => this.#read(range));
-  }
-
-  async #read({ position, length }: { position: number; length: number }): Promise<Uint8Array> {
-    const buffer = Buffer.allocUnsafeSlow(length);
-    let filled = 0;
-    while (filled < length) {
-      const { bytesRead } = await withFileErrors(this.#path, () =>
-        read(this.#descriptor, buffer, filled, length - filled, position + filled),
-      );
-      if (bytesRead === 0) break;
-      filled += bytesRead;
-    }
-    return new Uint8Array(buffer.buffer, buffer.byteOffset, filled);
-  }
-
-  sync(): Promise<void> {
-    const startMs = this.#observer === undefined ? 0 : performance.now();
-    return new Promise((resolve, reject) => {
-      fs.fdatasync(this.#descriptor, (error) => {
-        if (error !== null) return reject(fileErrorOf(this.#path, error));
-        this.#observer?.onFsync(performance.now() - startMs);
-        resolve();
-      });
-    });
-  }
-
-  async truncate(sizeBytes: number): Promise<void> {
-    await withFileErrors(this.#path, () => ftruncate(this.#descriptor, sizeBytes));
-  }
-
-  // Closing does not flush the page cache, so a synchronous call is faster than the thread pool.
-  async close(): Promise<void> {
-    await withFileErrors(this.#path, async () => fs.closeSync(this.#descriptor));
-  }
-
-  async #writeAsync(write: {
-    buffers: readonly Uint8Array[];
-    position: number;
-    sizeBytes: number;
-  }): Promise<void> {
-    let rest = write.buffers;
-    let nextPosition = write.position;
-    while (rest.length > 0) {
-      const { bytesWritten } = await withFileErrors(this.#path, () =>
-        writev(this.#descriptor, rest, nextPosition),
-      );
-      rest = withoutFirst(rest, bytesWritten);
-      nextPosition += bytesWritten;
-    }
-  }
-}
-
 /**
  * Creates a directory and its parents. The `recursive` option of mkdir is not used because it loops
  * forever where nothing can be created, such as in /proc.
@@ -262,64 +171,6 @@ function statOf(path: string, isLink: boolean): fs.Stats | undefined {
     throw error;
   }
 }
-
-/** Returns a buffer that starts with the given bytes, and is valid until the next call. */
-function joinedInScratch(buffers: readonly Uint8Array[]): Uint8Array {
-  let position = 0;
-  for (const buffer of buffers) {
-    scratch.set(buffer, position);
-    position += buffer.length;
-  }
-  return scratch;
-}
-
-/** Returns `buffers` without their first `count` bytes, for continuing after a partial write. */
-function withoutFirst(buffers: readonly Uint8Array[], count: number): readonly Uint8Array[] {
-  let skipped = 0;
-  for (const [index, buffer] of buffers.entries()) {
-    if (skipped + buffer.length > count) {
-      return [buffer.subarray(count - skipped), ...buffers.slice(index + 1)];
-    }
-    skipped += buffer.length;
-  }
-  return [];
-}
-
-/** Runs `action` and converts any error to a FileError that names `path`. */
-export async function withFileErrors<T>(path: string, action: () => Promise<T>): Promise<T> {
-  try {
-    return await action();
-  } catch (error) {
-    throw fileErrorOf(path, error);
-  }
-}
-
-function codeOf(error: unknown): string {
-  return error instanceof Error && "code" in error ? String(error.code) : "";
-}
-
-function fileErrorOf(path: string, error: unknown): FileError {
-  if (error instanceof FileError) return error;
-  const code = codeOf(error);
-  const message = error instanceof Error ? error.message : String(error);
-  return new FileError(codes[code] ?? "OTHER", `${path}: ${message}`);
-}
-
-const codes: Readonly<Record<string, FileErrorCode>> = {
-  ENOSPC: "ENOSPC",
-  EDQUOT: "ENOSPC",
-  EMFILE: "EMFILE",
-  ENFILE: "EMFILE",
-  EACCES: "EACCES",
-  EPERM: "EACCES",
-  EROFS: "EROFS",
-  ENOENT: "ENOENT",
-  ENOTDIR: "ENOTDIR",
-  EISDIR: "EISDIR",
-  ELOOP: "ELOOP",
-  ENAMETOOLONG: "ENAMETOOLONG",
-  EIO: "EIO",
-};
 
 /**
  * Returns the sizes that `df` reports. Blocks are counted in units of `frsize`, which Node has

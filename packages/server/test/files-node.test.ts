@@ -53,6 +53,8 @@ class KillableFiles extends NodeFiles {
     this.#opened.add(file);
     return {
       write: (buffers, position) => file.write(buffers, position),
+      writeUncached: (buffers, position) => file.writeUncached(buffers, position),
+      writeDurably: (buffers, position) => file.writeDurably(buffers, position),
       read: (range) => file.read(range),
       sync: () => file.sync(),
       truncate: (sizeBytes) => file.truncate(sizeBytes),

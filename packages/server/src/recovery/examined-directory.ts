@@ -18,7 +18,8 @@ import {
   readMetaProperties,
 } from "@sordini/storage";
 import { brokerOfDirectory } from "../config/additional-brokers.ts";
-import { NodeFiles, withFileErrors } from "../files-node.ts";
+import { NodeFiles } from "../files-node.ts";
+import { withFileErrors } from "../ports/file-errors.ts";
 import { StoreDirectory } from "../store/store-directory.ts";
 import { systemCrc32c } from "../ports/crc.ts";
 import { ServerError } from "../server-error.ts";

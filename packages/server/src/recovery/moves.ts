@@ -2,7 +2,8 @@ import fs from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { cli } from "@sordini/base/commands";
 import { replaceFile } from "@sordini/storage";
-import { NodeFiles, withFileErrors } from "../files-node.ts";
+import { NodeFiles } from "../files-node.ts";
+import { withFileErrors } from "../ports/file-errors.ts";
 import { ServerError } from "../server-error.ts";
 
 // This module moves the files of a quorum recovery in a crash-safe way. A moves file in each

@@ -38,6 +38,12 @@ export interface DirectoryEntry {
   readonly sizeBytes: number;
 }
 
+/**
+ * The unit of the page cache, and a multiple of every disk's sector. A write that changes only part
+ * of a page makes the system read the rest of it, unless the page is cached.
+ */
+export const pageBytes = 4096;
+
 /** An open file. Calls may overlap, and the caller must order those that depend on each other. */
 export interface File {
   /**
@@ -46,6 +52,16 @@ export interface File {
    * returns a promise, and the buffers must not change until that has settled.
    */
   write(buffers: readonly Uint8Array[], position: number): void | Promise<void>;
+  /**
+   * Like `write`, for bytes that nothing will read soon. They may bypass the page cache, in which
+   * case the write waits for the disk. They are still not durable before the next `sync`.
+   */
+  writeUncached(buffers: readonly Uint8Array[], position: number): void | Promise<void>;
+  /**
+   * Like `writeUncached`, but resolves only when these bytes are durable. Other writes may remain
+   * unsynced. It reads nothing from the disk if the bytes start and end at multiples of `pageBytes`.
+   */
+  writeDurably(buffers: readonly Uint8Array[], position: number): Promise<void>;
   /** Reads `length` bytes into a new buffer, or fewer if the file ends earlier. */
   read(range: { readonly position: number; readonly length: number }): Promise<Uint8Array>;
   /** Makes everything that was written before the call durable (fdatasync). */

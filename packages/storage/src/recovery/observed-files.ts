@@ -9,6 +9,8 @@ export function observedFiles(files: Files, onCompleted: () => void): Files {
   };
   const observedFile = (file: File): File => ({
     write: (buffers, position) => observe(file.write(buffers, position)),
+    writeUncached: (buffers, position) => observe(file.writeUncached(buffers, position)),
+    writeDurably: (buffers, position) => observe(file.writeDurably(buffers, position)),
     read: (range) => observe(file.read(range)),
     sync: () => observe(file.sync()),
     truncate: (sizeBytes) => observe(file.truncate(sizeBytes)),

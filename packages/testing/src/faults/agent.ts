@@ -25,18 +25,34 @@ export function redirectConnections(directory: string, read: typeof readNumber):
   };
 }
 
-/** Delays each sync. The delay is read repeatedly, so that healing also ends a pending one. */
+/**
+ * Delays each sync, and each write that includes one. The delay is read repeatedly, so that healing
+ * also ends a pending one.
+ */
 export function delaySyncs(directory: string, read: typeof readNumber): void {
   const fs = process.getBuiltinModule("node:fs");
-  for (const name of ["fdatasync", "fsync"] as const) {
-    const sync = fs[name];
-    const delayed = (descriptor: number, done: NoParamCallback, startMs = performance.now()) => {
-      const leftMs = startMs + read(`${directory}/sync-ms`) - performance.now();
-      if (leftMs <= 0) sync(descriptor, done);
-      else setTimeout(() => delayed(descriptor, done, startMs), Math.min(leftMs, 50));
-    };
-    Object.assign(fs, { [name]: delayed });
-  }
+  const { openSync, writev, fdatasync, fsync } = fs;
+  const syncing = new Set<number>();
+  const delay = (action: () => void, startMs = performance.now()): void => {
+    const leftMs = startMs + read(`${directory}/sync-ms`) - performance.now();
+    if (leftMs <= 0) action();
+    else setTimeout(() => delay(action, startMs), Math.min(leftMs, 50));
+  };
+  Object.assign(fs, {
+    openSync(...args: Parameters<typeof openSync>) {
+      const descriptor = openSync(...args);
+      if ((Number(args[1]) & fs.constants.O_DSYNC) === 0) syncing.delete(descriptor);
+      else syncing.add(descriptor);
+      return descriptor;
+    },
+    writev(...args: Parameters<typeof writev>) {
+      if (syncing.has(args[0])) delay(() => writev(...args));
+      else writev(...args);
+    },
+    fdatasync: (descriptor: number, done: NoParamCallback) =>
+      delay(() => fdatasync(descriptor, done)),
+    fsync: (descriptor: number, done: NoParamCallback) => delay(() => fsync(descriptor, done)),
+  });
 }
 
 /** Appends a line with the identity and size of a segment file when it is created or synced. */

@@ -1,5 +1,12 @@
-import { assert } from "@sordini/base";
-import { FileError, type Files, readWhole, replaceFile, withFile } from "@sordini/storage";
+import { assert, joinBytes, Prng, randomBelow } from "@sordini/base";
+import {
+  FileError,
+  type Files,
+  pageBytes,
+  readWhole,
+  replaceFile,
+  withFile,
+} from "@sordini/storage";
 
 /** One contract test. `run` rejects if the implementation violates the contract. */
 export interface ContractTest {
@@ -14,13 +21,15 @@ export interface ContractTest {
 export function filesContractTests(
   make: () => Promise<{ files: Files; directory: string }>,
 ): ContractTest[] {
-  return Object.entries({ ...contentTests, ...directoryTests }).map(([name, test]) => ({
-    name,
-    run: async () => {
-      const { files, directory } = await make();
-      await test(files, directory);
-    },
-  }));
+  return Object.entries({ ...contentTests, ...cacheTests, ...directoryTests }).map(
+    ([name, test]) => ({
+      name,
+      run: async () => {
+        const { files, directory } = await make();
+        await test(files, directory);
+      },
+    }),
+  );
 }
 
 type TestsByName = Readonly<Record<string, (files: Files, directory: string) => Promise<void>>>;
@@ -74,6 +83,71 @@ const contentTests: TestsByName = {
       const read = await file.read({ position: 0, length: 2 });
       await file.write([bytesOf(8, 8)], 0);
       equal(read, [1, 2]);
+    });
+  },
+};
+
+const writeKinds = ["write", "writeUncached", "writeDurably"] as const;
+
+const cacheTests: TestsByName = {
+  "reads see all kinds of writes, in any order and with any alignment": async (
+    files,
+    directory,
+  ) => {
+    const rng = new Prng(1);
+    const expected = new Uint8Array(1 << 20);
+    let sizeBytes = 0;
+    await withFile(files, { path: `${directory}/mixed`, mode: "create" }, async (file) => {
+      for (let step = 0; step < 24; step++) {
+        const unit = step % 2 === 0 ? pageBytes : 1;
+        const upTo = (bytes: number): number =>
+          unit * randomBelow(rng, Math.floor(bytes / unit) + 1);
+        const position = upTo(Math.min(sizeBytes + 2 * pageBytes, 300_000));
+        const bytes = patternOf(upTo(step % 4 < 2 ? 600_000 : 3 * pageBytes), step);
+        const split = randomBelow(rng, bytes.length + 1);
+        const buffers = [bytes.subarray(0, split), bytesOf(), bytes.subarray(split)];
+        await file[writeKinds[step % 3] ?? "write"](buffers, position);
+        expected.set(bytes, position);
+        if (bytes.length > 0) sizeBytes = Math.max(sizeBytes, position + bytes.length);
+        const read = await file.read({ position: 0, length: expected.length });
+        equal(read, expected.subarray(0, sizeBytes));
+      }
+    });
+  },
+
+  "concurrent uncached writes keep their own bytes": async (files, directory) => {
+    const parts = Array.from({ length: 5 }, (_, index) => patternOf(75 * pageBytes, index));
+    const path = `${directory}/concurrent`;
+    await withFile(files, { path, mode: "create" }, async (file) => {
+      const writes = parts.map(async (part, i) => file.writeUncached([part], i * part.length));
+      await Promise.all(writes);
+    });
+    equal(await readWhole(files, path), joinBytes(parts));
+  },
+
+  "every kind of write goes to the open file, although another has taken its path": async (
+    files,
+    directory,
+  ) => {
+    const bytes = patternOf(64 * pageBytes, 0);
+    for (const name of writeKinds) {
+      const path = `${directory}/${name}`;
+      await withFile(files, { path, mode: "create" }, async (file) => {
+        await replaceFile(files, { directory, name, bytes: bytesOf(1) });
+        await file[name]([bytes], 0);
+        equal(await file.read({ position: 0, length: bytes.length }), bytes);
+      });
+      equal(await readWhole(files, path), [1]);
+    }
+  },
+
+  "every kind of write fails on a file that is open for reading": async (files, directory) => {
+    await replaceFile(files, { directory, name: "read-only", bytes: bytesOf(1) });
+    await withFile(files, { path: `${directory}/read-only`, mode: "read" }, async (file) => {
+      for (const kind of writeKinds) {
+        await fails("OTHER", async () => file[kind]([patternOf(64 * pageBytes, 0)], 0));
+      }
+      equal(await file.read({ position: 0, length: 2 }), [1]);
     });
   },
 };
@@ -176,9 +250,16 @@ function bytesOf(...values: number[]): Uint8Array {
   return Uint8Array.from(values);
 }
 
+/** Returns bytes whose period does not divide a page, so that a misplaced page shows. */
+function patternOf(length: number, seed: number): Uint8Array {
+  const period = Uint8Array.from({ length: 251 }, (_, index) => 1 + ((index + seed) % 251));
+  const periods = Array.from({ length: Math.ceil(length / period.length) }, () => period);
+  return joinBytes(periods).subarray(0, length);
+}
+
 function equal(actual: Uint8Array, expected: ArrayLike<number>): void {
-  const isEqual =
-    actual.length === expected.length && actual.every((byte, index) => byte === expected[index]);
+  let isEqual = actual.length === expected.length;
+  for (let i = 0; isEqual && i < actual.length; i++) isEqual = actual[i] === expected[i];
   const format = (bytes: ArrayLike<number>) => Array.from(bytes).slice(0, 16).join(",");
   assert(isEqual, `bytes ${format(actual)} instead of ${format(expected)}`);
 }

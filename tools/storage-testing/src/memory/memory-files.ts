@@ -233,7 +233,7 @@ export class MemoryFiles implements Files {
     const mustBeWritable = (): void => {
       if (mode === "read") throw new FileError("OTHER", `${path}: is open for reading only`);
     };
-    return {
+    const file: File = {
       write: (buffers, position) => {
         // NodeFiles makes no system call for an empty write, which therefore cannot fail.
         if (buffers.some(({ length }) => length > 0)) mustBeWritable();
@@ -241,6 +241,13 @@ export class MemoryFiles implements Files {
         const gated = this.#gate({ kind: "write", path });
         if (gated === undefined) return inode.write(buffers, position);
         return gated.then(() => (this.#isDead ? never() : inode.write(buffers, position)));
+      },
+      writeUncached: (buffers, position) => file.write(buffers, position),
+      // Two steps allow every outcome of one: a crash or an error can strike between them.
+      writeDurably: async (buffers, position) => {
+        const writing = file.write(buffers, position);
+        if (writing instanceof Promise) await writing;
+        await file.sync();
       },
       read: async (range) => perform("read", () => this.#read(inode, range)),
       sync: async () => {
@@ -262,6 +269,7 @@ export class MemoryFiles implements Files {
         return closing;
       },
     };
+    return file;
   }
 
   #read(inode: MemoryInode, range: Parameters<File["read"]>[0]): Uint8Array {

@@ -131,6 +131,8 @@ class DiscardingFiles extends MemoryFiles {
       write: ignore,
       sync: () => sleep(this.#timers, syncMs),
       read: (range) => file.read(range),
+      writeUncached: ignore,
+      writeDurably: () => sleep(this.#timers, syncMs),
       truncate: (sizeBytes) => file.truncate(sizeBytes),
       close: () => file.close(),
     };
