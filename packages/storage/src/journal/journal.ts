@@ -1,5 +1,5 @@
 import { assert } from "@sordini/base";
-import { type File, type Files, withFile } from "../ports/files.ts";
+import { type File, type Files, pageBytes, withFile } from "../ports/files.ts";
 import {
   encodeGroup,
   groupBytesAtMost,
@@ -7,6 +7,7 @@ import {
   type Salt,
   sectorBytes,
 } from "./journal-format.ts";
+import { PartialPage } from "./partial-page.ts";
 
 export interface JournalOptions {
   readonly files: Files;
@@ -91,9 +92,9 @@ export async function emptyJournalFiles({
 }
 
 /**
- * A ring of files that are overwritten in rotation, because overwriting needs no inode update and
- * the pages are already cached. A group is written only after the previous one is synced, so its
- * presence proves that all earlier groups were durable.
+ * A ring of files that are overwritten in rotation, because overwriting needs no inode update. A
+ * group is written only after the previous one is durable, so its presence proves that all earlier
+ * groups were. Every write covers whole pages, so that it never has to read from the disk.
  *
  * During the first rotation the files grow in steps, by writing zeros after a group. Preallocating
  * a whole file would make every sync on the device wait for 64 MiB, and would also delay startup.
@@ -104,6 +105,7 @@ export async function emptyJournalFiles({
 export class Journal {
   readonly #options: JournalOptions;
   readonly #ring: readonly JournalFile[];
+  readonly #lastPage = new PartialPage();
   #current = 0;
   #position = 0;
   /** True if the current file accepts no more groups, and can be released like the others. */
@@ -159,16 +161,16 @@ export class Journal {
     this.onWrite?.();
     const number = this.#lastNumber + 1;
     const { buffers, sizeBytes } = encodeGroup({ salt: this.#options.salt, number }, entries);
-    const { file } = current;
-    if (this.#position + sizeBytes > current.sizeBytes) buffers.push(this.#grow(sizeBytes));
-    const writing = file.write(buffers, this.#position);
-    // Awaiting a synchronous write would let the caller's segment writes delay the start of the
-    // sync.
-    if (writing instanceof Promise) await writing;
+    const start = this.#position - (this.#position % pageBytes);
+    const end = roundUp(this.#position + sizeBytes, sectorBytes);
+    const paddedEnd = this.#paddedEnd(current, end);
+    const before = this.#lastPage.first(this.#position - start);
+    const padding = zeros.subarray(0, paddedEnd - this.#position - sizeBytes);
     current.lastGroup = number;
-    await file.sync();
+    await current.file.writeDurably([before, ...buffers, padding], start);
+    this.#lastPage.add(buffers, { position: this.#position, end });
     this.#lastNumber = number;
-    this.#position += Math.ceil(sizeBytes / sectorBytes) * sectorBytes;
+    this.#position = end;
     return advances;
   }
 
@@ -181,7 +183,7 @@ export class Journal {
 
   /**
    * Marks all files that have contents to be emptied. Rotation alone does not erase them, because
-   * old bytes remain between the groups and after the last one. Call it between two groups.
+   * old bytes remain after the last group of a file. Call it between two groups.
    */
   expireContents(): void {
     for (const entry of this.#ring) entry.isExpired ||= entry.sizeBytes > 0;
@@ -224,14 +226,17 @@ export class Journal {
     this.#isSealed = false;
   }
 
-  /** Returns the zeros to append to a group that extends the file. */
-  #grow(groupBytes: number): Uint8Array {
-    const current = this.#ring[this.#current] as JournalFile;
-    const end = this.#position + groupBytes;
-    const zeroBytes = Math.max(0, Math.min(this.#options.fileBytes - end, growthBytes));
-    current.sizeBytes = end + zeroBytes;
-    return zeros.subarray(0, zeroBytes);
+  /** Returns the end of the write for a group that ends at `end`, which may extend the file. */
+  #paddedEnd(current: JournalFile, end: number): number {
+    if (end <= current.sizeBytes) return roundUp(end, pageBytes);
+    const grownEnd = Math.min(end + growthBytes, this.#options.fileBytes);
+    current.sizeBytes = roundUp(Math.max(end, grownEnd), pageBytes);
+    return current.sizeBytes;
   }
+}
+
+function roundUp(bytes: number, unitBytes: number): number {
+  return Math.ceil(bytes / unitBytes) * unitBytes;
 }
 
 /**
@@ -249,4 +254,4 @@ function erase(entry: JournalFile): Promise<void> {
 
 /** With 10 KiB groups, one group in 25 extends the file, which takes less than a millisecond. */
 const growthBytes = 256 << 10;
-const zeros = new Uint8Array(growthBytes);
+const zeros = new Uint8Array(growthBytes + pageBytes);

@@ -16,8 +16,10 @@ export default {
   edits: [
     {
       file: "packages/storage/src/journal/journal.ts",
-      fragment: "current.lastGroup = number;\n    await file.sync();",
-      replacement: "current.lastGroup = number;\n    await file.sync().catch(() => file.sync());",
+      fragment: "await current.file.writeDurably([before, ...buffers, padding], start);",
+      replacement:
+        "await current.file.write([before, ...buffers, padding], start);\n" +
+        "    await current.file.sync().catch(() => current.file.sync());",
     },
   ],
 } satisfies Mutant;

@@ -9,8 +9,8 @@ export default {
   edits: [
     {
       file: "packages/storage/src/journal/journal.ts",
-      fragment: "current.lastGroup = number;\n    await file.sync();",
-      replacement: "current.lastGroup = number;",
+      fragment: "await current.file.writeDurably(",
+      replacement: "await current.file.write(",
     },
   ],
 } satisfies Mutant;
