@@ -1,4 +1,6 @@
+import { crc32c } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
+import { BatchBuilder } from "@sordini/records";
 import { FileError } from "@sordini/storage";
 import { describe, expect, test, vi } from "vitest";
 import type { FetchedPartition } from "../src/api.ts";
@@ -206,4 +208,47 @@ describe("a follower of an idle partition", () => {
     await cluster.time.advance(10);
     expect(await cluster.at(2).fetch(flights, here)).toMatchObject({ nextOffset: 1 });
   });
+});
+
+describe("the page cache", () => {
+  /** Returns a function that produces a record, and lists the brokers that bypassed their cache. */
+  async function watchWrites(configs: Record<string, string> = {}) {
+    const cluster = await TestCluster.start([1, 2, 3], { 1: "a", 2: "b", 3: "c" });
+    const bypassing = new Set<number>();
+    for (const [id, files] of cluster.disks) {
+      const open = files.open.bind(files);
+      vi.spyOn(files, "open").mockImplementation(async (path, mode) => {
+        const file = await open(path, mode);
+        file.writeUncached = (...args) => (bypassing.add(id), file.write(...args));
+        return file;
+      });
+    }
+    const flights = await cluster.topic("flights", { replicas: [1, 2, 3], configs });
+    const write = async () => {
+      bypassing.clear();
+      const builder = new BatchBuilder({ bytesMax: 1000 });
+      builder.append({ key: "k", value: "a" }, 1000);
+      const { responses } = cluster.at(1).sendBatches(flights, builder.build({ crc32c }));
+      await cluster.time.advance(50);
+      expect(responses).toMatchObject([{ baseOffset: expect.any(Number) }]);
+      return [...bypassing].toSorted((a, b) => a - b);
+    };
+    return { cluster, flights, write };
+  }
+
+  test("is used by the leader, and by a follower once a consumer has read from it", async () => {
+    const { cluster, flights, write } = await watchWrites();
+    expect(await write()).toEqual([2, 3]);
+    await cluster.at(2).fetch(flights, here);
+    expect(await write()).toEqual([3]);
+  });
+
+  test.each([{ "sordini.durability": "page-cache" }, { "cleanup.policy": "compact" }])(
+    "is used by all replicas of a topic with %j",
+    async (config) => {
+      const { write } = await watchWrites(config);
+      await write(); // The first append of a leader epoch is always synced.
+      expect(await write()).toEqual([]);
+    },
+  );
 });

@@ -20,6 +20,11 @@ export interface RecordSet {
    */
   readonly isCold?: boolean;
   /**
+   * True for a follower's copy that no consumer reads. Large appends of such batches may bypass the
+   * page cache, which is then left to the logs that are read.
+   */
+  readonly isUnread?: boolean;
+  /**
    * When records that a follower copies reached the cluster, according to the leader's
    * `arrivalOf`. By default they arrive now.
    */

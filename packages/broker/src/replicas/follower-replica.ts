@@ -97,6 +97,8 @@ export class FollowerReplica implements Role, ReadableReplica {
   #cleaningReported = noCleaningProgress;
   #isRaisingStart = false;
   #hasEnded = false;
+  /** True until a consumer reads from this follower. */
+  #isUnread = true;
   readonly #observers = new Set<ReplicaObserver>();
 
   constructor(partition: Partition, state: Follower, host: FollowerHost) {
@@ -341,8 +343,9 @@ export class FollowerReplica implements Role, ReadableReplica {
     const isCold = (recordSets.at(-1)?.nextOffset ?? 0) <= push.highWatermark;
     // A leader of an earlier release sends its history without arrivals.
     const arrivalMs = push.arrivalMs ?? (isCold ? noArrivalMs : undefined);
+    const isUnread = this.#isUnread;
     for (const { bytes, baseOffset, nextOffset, producerBatches } of recordSets) {
-      this.#log.append({ bytes, baseOffset, nextOffset, isCold, arrivalMs });
+      this.#log.append({ bytes, baseOffset, nextOffset, isCold, isUnread, arrivalMs });
       this.#producers.replicated(bytes, producerBatches);
     }
   }
@@ -452,6 +455,7 @@ export class FollowerReplica implements Role, ReadableReplica {
   }
 
   read(request: ReadRequest): ReadResult | Promise<ReadResult> {
+    this.#isUnread = false;
     return this.#log.read(request);
   }
 

@@ -79,12 +79,16 @@ export function takeGroup<Log extends CommittedLog>(
  * Starts one write for each segment that a log's appends belong to. Adds those that do not complete
  * synchronously to `pending`, whose errors the caller must handle.
  */
-export function writeSegments({ appends }: LogAppends, pending: Promise<void>[]): void {
+export function writeSegments({ appends, path }: LogAppends, pending: Promise<void>[]): void {
   for (let i = 0; i < appends.length;) {
-    const { segment, position, bytes } = appends[i] as QueuedAppend;
+    const { segment, position, bytes, isUnread } = appends[i] as QueuedAppend;
     const buffers = [bytes];
     while (appends[++i]?.segment === segment) buffers.push((appends[i] as QueuedAppend).bytes);
-    const writing = segment.write(buffers, position);
+    // An uncached write waits for the disk, which a `page-cache` topic has chosen not to do.
+    const writing =
+      isUnread && path !== "page-cache"
+        ? segment.writeUncached(buffers, position)
+        : segment.write(buffers, position);
     if (!(writing instanceof Promise)) continue;
     writing.catch(() => undefined); // The caller may await it only some ticks later.
     pending.push(writing);

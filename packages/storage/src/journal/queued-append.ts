@@ -33,6 +33,8 @@ export interface CommittedSegment {
   /** The size including queued appends, which is the position of the next append. */
   readonly sizeBytes: number;
   write(buffers: readonly Uint8Array[], position: number): void | Promise<void>;
+  /** See `File.writeUncached`. */
+  writeUncached(buffers: readonly Uint8Array[], position: number): void | Promise<void>;
   /** Reports that the file has been written up to `writtenBytes`. */
   noteWritten(writtenBytes: number): void;
 }
@@ -58,6 +60,8 @@ export class QueuedAppend<Log extends CommittedLog = CommittedLog> implements Ap
   requiresSync = false;
   /** See `RecordSet.isCold`. */
   isCold = false;
+  /** See `RecordSet.isUnread`. */
+  isUnread = false;
   /** True once the append has been written to its segment file. */
   isWritten = false;
   /** True once the append has been removed from its log's tail. */

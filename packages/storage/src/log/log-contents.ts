@@ -109,6 +109,8 @@ export class LogContents implements TailedLog {
       prefixCrc,
     });
     queued.isCold = recordSet.isCold === true;
+    // The cleaner reads all of a compacted log soon, on every replica.
+    queued.isUnread = recordSet.isUnread === true && this.config.compaction === null;
     queued.requiresSync = requiresSync || queued.isCold;
     segment.reserve(bytes);
     this.#shared.noteAppended(this);

@@ -152,6 +152,11 @@ export class Segment implements CommittedSegment {
     return this.#shared.cache.use(this.path, (file) => file.write(buffers, position));
   }
 
+  writeUncached(buffers: readonly Uint8Array[], position: number): void | Promise<void> {
+    if (!this.exists) return this.#create().then(() => this.writeUncached(buffers, position));
+    return this.#shared.cache.use(this.path, (file) => file.writeUncached(buffers, position));
+  }
+
   /** The file itself, for copies that check no CRC. Its reads reject at a bad sector. */
   get file(): ScannedFile {
     return { read: async (range) => this.#shared.cache.use(this.path, (file) => file.read(range)) };
