@@ -37,6 +37,7 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
   ],
   chaos: [
     { command: "npm run chaos -- --minutes 30 --faults all" },
+    { command: "npm run chaos -- --minutes 10 --faults all --no-direct-io" },
     { command: "npm run chaos -- --minutes 10 --secure" },
     { command: "npm run chaos -- --workload groups", needs: "python3 -c 'import confluent_kafka'" },
     { command: "npm run chaos -- --workload transactions --minutes 10" },

@@ -32,6 +32,8 @@ export interface TimedOptions extends CommonOptions {
   readonly faults: readonly string[];
   /** If null, the report is written to the run's directory. */
   readonly reportPath: string | null;
+  /** Whether the nodes' file system refuses direct I/O. Default: false. */
+  readonly refusesDirectIo?: boolean;
 }
 
 /** A run in which a consumer group reads the records. */
@@ -91,6 +93,7 @@ Timed run with overlapping faults:
   --faults LIST     Comma-separated faults, "all" or "none" (default: kill,pause,partition)
 ${faultLines.join("\n")}
   --report FILE     Where to write the HTML report (default: the run's directory)
+  --no-direct-io    Make the file system refuse direct I/O; needs Linux and a C compiler
 
 One kill at a time, with full recovery after each:
   --kills N         Number of times to SIGKILL and restart a node (default: 10)
@@ -185,7 +188,7 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
     return { mode: "transactions", options: { ...common, ...timedOptions(values) }, ...flags };
   }
   if (values.workload === "security") {
-    const names = ["minutes", "faults", "report", "upgrade-from", "client", "secure"] as const;
+    const names = ["minutes", ...timedOnly, "upgrade-from", "client", "secure"] as const;
     refuse(values, { names, reason: "cannot be combined with --workload security" });
     const options = { ...common, ...killOptions({ kills: "20", ...values }) };
     return { mode: "security", options, ...flags };
@@ -207,14 +210,16 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
     return { mode: "upgrade", options: { ...common, from: values["upgrade-from"] }, ...flags };
   }
   if (values.minutes === undefined) {
-    refuse(values, { names: ["faults", "report"], reason: "requires --minutes" });
+    refuse(values, { names: timedOnly, reason: "requires --minutes" });
     return { mode: "kills", options: { ...common, ...killOptions(values) }, ...flags };
   }
   refuse(values, { names: ["kills", "target"], reason: "cannot be combined with --minutes" });
   return { mode: "timed", options: { ...common, ...timedOptions(values) }, ...flags };
 }
 
-const faultOptions = ["kills", "target", "faults", "report"] as const;
+/** The options that only a timed run has. */
+const timedOnly = ["faults", "report", "no-direct-io"] as const;
+const faultOptions = ["kills", "target", ...timedOnly] as const;
 
 type Values = ReturnType<typeof parse>;
 
@@ -237,6 +242,7 @@ function parse(args: readonly string[]) {
         seed: { type: "string" },
         history: { type: "string" },
         "page-cache": { type: "boolean" },
+        "no-direct-io": { type: "boolean" },
         secure: { type: "boolean" },
         json: { type: "boolean" },
         help: { type: "boolean", short: "h" },
@@ -248,11 +254,12 @@ function parse(args: readonly string[]) {
   }
 }
 
-function timedOptions(values: Values): Pick<TimedOptions, "minutes" | "faults" | "reportPath"> {
+function timedOptions(values: Values): Omit<TimedOptions, keyof CommonOptions> {
   return {
     minutes: parseMinutes(values.minutes ?? "5"),
     faults: parseFaults(values.faults ?? "kill,pause,partition"),
     reportPath: values.report ?? null,
+    refusesDirectIo: values["no-direct-io"] ?? false,
   };
 }
 
@@ -272,7 +279,7 @@ function scaleOptions(values: Values): Pick<ScaleOptions, "rounds"> {
 }
 
 function killRoundsOptions(values: Values): Pick<KillRoundsOptions, "kills"> {
-  const names = ["minutes", "faults", "report", "target", "upgrade-from", "secure"] as const;
+  const names = ["minutes", ...timedOnly, "target", "upgrade-from", "secure"] as const;
   refuse(values, { names, reason: `cannot be combined with --workload ${values.workload}` });
   return { kills: numberOr(values.kills, { option: "--kills", fallback: 30, ...upTo(1000) }) };
 }

@@ -26,14 +26,19 @@ export class SystemFaults {
   readonly launcher: readonly string[];
   readonly #directory: string;
 
-  /** Compiles the library into `directory`. Throws if that fails. */
-  constructor(directory: string) {
+  /**
+   * Compiles the library into `directory`. Throws if that fails. With `refusesDirectIo`, every
+   * direct write of the nodes fails with EINVAL, as on a file system that does not support it.
+   */
+  constructor(directory: string, { refusesDirectIo = false } = {}) {
     this.#directory = directory;
     mkdirSync(directory, { recursive: true });
     const library = join(directory, "system-faults.so");
     const source = join(import.meta.dirname, "system-faults.c");
     execFileSync("cc", ["-shared", "-fPIC", "-O1", "-o", library, source, "-ldl"]);
-    this.launcher = ["env", `LD_PRELOAD=${library}`, `CHAOS_CONTROL_DIRECTORY=${directory}`];
+    const variables = [`LD_PRELOAD=${library}`, `CHAOS_CONTROL_DIRECTORY=${directory}`];
+    if (refusesDirectIo) variables.push("CHAOS_NO_DIRECT_IO=1");
+    this.launcher = ["env", ...variables];
   }
 
   /** Starts a fault, which lasts until `end` or until the process exits. */

@@ -20,6 +20,7 @@ export interface EnvironmentOptions {
   readonly kinds: readonly FaultKind[];
   readonly durability: "fsync" | "page-cache";
   readonly secure?: boolean | undefined;
+  readonly refusesDirectIo?: boolean | undefined;
 }
 
 /** The environment of a timed run: the nodes, their network and, if needed, their disks. */
@@ -42,12 +43,14 @@ export class Environment {
   }
 
   static async create(options: EnvironmentOptions): Promise<Environment> {
-    const { directory, kinds, durability, secure = false } = options;
+    const { directory, kinds, durability, secure = false, refusesDirectIo = false } = options;
     const network = new Network();
     const needsDisks = kinds.some(({ needs }) => needs.includes("disks"));
     const disks = needsDisks ? await createDisks(join(directory, "disks")) : new Map();
-    const needsPreload = kinds.some(({ needs }) => needs.includes("preload"));
-    const system = needsPreload ? new SystemFaults(join(directory, "system")) : null;
+    const needsPreload = refusesDirectIo || kinds.some(({ needs }) => needs.includes("preload"));
+    const system = needsPreload
+      ? new SystemFaults(join(directory, "system"), { refusesDirectIo })
+      : null;
     const cluster = await createCluster({
       brokers,
       secure,

@@ -54,7 +54,7 @@ export async function runTimed(
   const historyPath = options.historyPath ?? join(directory, "history.jsonl");
   const reportPath = options.reportPath ?? join(directory, "report.html");
   view.log(`Seed ${options.seed}; writing the history to ${historyPath}`);
-  const { durability, secure } = options;
+  const { durability } = options;
   const wanted = options.faults.map(faultKind);
   const { kinds, skipped } = await supportedFaults(wanted, { directory, durability });
   for (const { fault, reason } of skipped) view.log(`SKIPPED ${fault}: ${reason}`);
@@ -62,7 +62,7 @@ export async function runTimed(
     throw new UsageError("This machine supports none of the requested faults");
   }
   const history = openHistory(historyPath);
-  const environment = await Environment.create({ directory, kinds, durability, secure });
+  const environment = await Environment.create({ ...options, directory, kinds });
   using _interruption = closeOnInterrupt(environment);
   try {
     const parts = { options, kinds, environment, history, view, workload, directory };
