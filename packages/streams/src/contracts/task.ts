@@ -65,7 +65,10 @@ export interface TaskOptions {
   readonly onReady: () => void;
   /** Returns the wall-clock time. A record that is ahead of it does not advance a watermark. */
   readonly wallMs: () => number;
-  /** How many scheduled keys one scan reads. Results do not depend on it. Default: 1,024. */
+  /**
+   * How many scheduled keys one scan reads, and a store keeps in memory. Results do not depend on
+   * it. By default, a scan reads 1,024 keys, and a store keeps at least that many.
+   */
   readonly scanLimit?: number | undefined;
 }
 

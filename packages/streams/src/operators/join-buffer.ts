@@ -42,19 +42,20 @@ export class JoinBuffer {
 
   /** Appends a record to a list, and returns its id, which begins with the list's name. */
   add(list: string, { timeMs, text }: BufferedRecord, needsPartner: boolean): string {
-    const [number, count, timeMsMax] = this.#headerOf(list);
+    const headerKey = stateKey(list);
+    const [number, count, timeMsMax] = this.#readHeader(headerKey);
     const id = idOf(list, number);
     const endMs = checkedTime(timeMs + this.#spanMs, "The end of a join window");
     this.#store.put(recordKey(id), `[${timeMs},${timeMsMax}]\n${text}`);
     this.#store.put(scheduledKey(endMs, id), needsPartner ? withoutPartner : withPartner);
-    this.#writeHeader(list, [number + 1, count + 1, Math.max(timeMsMax, timeMs)]);
+    this.#writeHeader(headerKey, [number + 1, count + 1, Math.max(timeMsMax, timeMs)]);
     return id;
   }
 
   /** Returns the records with a time in `[fromMs, toMs]`, by time and then by arrival. */
   find(list: string, range: { readonly fromMs: number; readonly toMs: number }): StoredRecord[] {
     const found: StoredRecord[] = [];
-    let [number, remaining, timeMsMax] = this.#headerOf(list);
+    let [number, remaining, timeMsMax] = this.#readHeader(stateKey(list));
     // The search goes from the newest record back, until all that remain are too old.
     while (number > 0 && remaining > 0 && timeMsMax >= range.fromMs) {
       const record = this.#read(idOf(list, --number));
@@ -73,20 +74,20 @@ export class JoinBuffer {
 
   /** Removes the record whose scheduled key has become due. */
   remove(id: string): void {
-    const list = listOf(id);
-    const [nextNumber, count, timeMsMax] = this.#headerOf(list);
+    const headerKey = stateKey(listOf(id));
+    const [nextNumber, count, timeMsMax] = this.#readHeader(headerKey);
     this.#store.delete(recordKey(id));
-    if (count === 1) this.#store.delete(stateKey(list));
-    else this.#writeHeader(list, [nextNumber, count - 1, timeMsMax]);
+    if (count === 1) this.#store.delete(headerKey);
+    else this.#writeHeader(headerKey, [nextNumber, count - 1, timeMsMax]);
   }
 
-  #headerOf(list: string): Header {
-    const entry = this.#store.get(stateKey(list));
+  #readHeader(key: string): Header {
+    const entry = this.#store.get(key);
     return entry === undefined ? emptyHeader : (JSON.parse(entry) as Header);
   }
 
-  #writeHeader(list: string, header: Header): void {
-    this.#store.put(stateKey(list), JSON.stringify(header));
+  #writeHeader(key: string, [nextNumber, count, timeMsMax]: Header): void {
+    this.#store.put(key, `[${nextNumber},${count},${timeMsMax}]`);
   }
 
   #read(id: string): StoredRecord | undefined {

@@ -1,12 +1,14 @@
-import TinyQueue from "tinyqueue";
 import { parseScheduledKey, type ScheduledEntry, scheduledKeys } from "../contracts/operator.ts";
 import { compareKeys } from "../contracts/store.ts";
 import type { BufferedStore } from "./buffered-store.ts";
+import { NearlySortedQueue } from "./nearly-sorted-queue.ts";
 
 export interface DueEntriesOptions {
   readonly delayMs: number;
-  /** How many keys a scan reads, and how many committed keys stay in memory. */
+  /** How many keys a scan reads. */
   readonly scanLimit: number;
+  /** How many committed keys stay in memory. It must be at least `scanLimit`. */
+  readonly keptKeys: number;
   /** Called when a scan has finished. */
   readonly onReady: () => void;
   readonly onError: (error: unknown) => void;
@@ -37,7 +39,7 @@ const end: Position = { key: scheduledKeys.to, atMs: Number.POSITIVE_INFINITY, i
 export class DueEntries {
   readonly #store: BufferedStore;
   readonly #options: DueEntriesOptions;
-  #candidates = new TinyQueue<Position>([], comparePositions);
+  readonly #candidates = new NearlySortedQueue<Position>(comparePositions);
   readonly #candidateKeys = new Set<string>();
   /** A scan resumes here, so it never iterates over LevelDB's tombstones for the earlier keys. */
   #scanFrom = start;
@@ -47,7 +49,7 @@ export class DueEntries {
   constructor(store: BufferedStore, options: DueEntriesOptions) {
     this.#store = store;
     this.#options = options;
-    this.#trimAboveSize = 2 * options.scanLimit;
+    this.#trimAboveSize = 2 * options.keptKeys;
     store.onNewKey = (key) => {
       if (key.startsWith(scheduledKeys.from)) this.#addCandidate(key);
     };
@@ -67,7 +69,7 @@ export class DueEntries {
   get firstDueMs(): number {
     if (this.isEmpty) return Infinity;
     if (this.#scanFrom === start) return -1;
-    const { atMs } = this.#candidates.peek() ?? end;
+    const { atMs } = this.#candidates.first ?? end;
     return Math.min(atMs, this.#scanFrom.atMs) + this.#options.delayMs;
   }
 
@@ -86,7 +88,7 @@ export class DueEntries {
     if (this.#isScanning) return "scanning";
     if (this.#candidates.length > this.#trimAboveSize) this.#trim();
     for (;;) {
-      const first = this.#candidates.peek();
+      const { first } = this.#candidates;
       if (first === undefined || first.atMs > dueUntilMs) break;
       if (comparePositions(first, this.#scanFrom) >= 0) break;
       const value = this.#store.get(first.key);
@@ -100,7 +102,7 @@ export class DueEntries {
   }
 
   #removeFirst(): void {
-    this.#candidateKeys.delete((this.#candidates.pop() as Position).key);
+    this.#candidateKeys.delete((this.#candidates.shift() as Position).key);
   }
 
   #addCandidate(key: string): void {
@@ -121,11 +123,9 @@ export class DueEntries {
 
   /** Forgets the later candidates that a scan can find again. */
   #trim(): void {
-    const { scanLimit } = this.#options;
-    const sorted = this.#candidates.data.sort(comparePositions);
-    this.#candidates = new TinyQueue([], comparePositions);
-    for (const candidate of sorted) {
-      if (this.#candidates.length < scanLimit || this.#store.hasUncommittedValue(candidate.key)) {
+    const { keptKeys } = this.#options;
+    for (const candidate of this.#candidates.drain()) {
+      if (this.#candidates.length < keptKeys || this.#store.hasUncommittedValue(candidate.key)) {
         this.#candidates.push(candidate);
         continue;
       }

@@ -33,6 +33,11 @@ export function createTask(options: TaskOptions): Task {
 }
 
 const defaultScanLimit = 1024;
+/**
+ * How many scheduled keys the stores of a subtopology keep in memory, in all of its tasks. A store
+ * whose keys all fit needs no scans, each of which would make it write its held changes.
+ */
+const keptKeysTotal = 32_768;
 const heldBytesMax = 16 * 1024 * 1024;
 
 /**
@@ -316,9 +321,12 @@ class StagedTask implements Task {
   }
 
   #entriesOf(store: BufferedStore, delayMs: number): DueEntries {
+    const { scanLimit, partitionCount, subtopology } = this.#options;
+    const share = Math.floor(keptKeysTotal / (partitionCount * subtopology.stores.length));
     const entries: DueEntries = new DueEntries(store, {
       delayMs,
-      scanLimit: this.#options.scanLimit ?? defaultScanLimit,
+      scanLimit: scanLimit ?? defaultScanLimit,
+      keptKeys: scanLimit ?? Math.max(defaultScanLimit, share),
       onReady: () => {
         // A commit must publish that the store holds nothing back, or what is due first.
         this.#hasWorked ||= entries.size === 0 || this.#dueMs < 0;

@@ -49,9 +49,10 @@ class Subject {
   #phase: "released" | "taken" | "applied" = "released";
   #changes: StoreChanges = new Map();
 
-  constructor(scanLimit: number) {
+  constructor(scanLimit: number, keptKeys = scanLimit) {
     const onError = (error: unknown) => this.executor.reportStoreError(error);
-    this.entries = new DueEntries(this.store, { delayMs, scanLimit, onReady() {}, onError });
+    const options = { delayMs, scanLimit, keptKeys, onReady() {}, onError };
+    this.entries = new DueEntries(this.store, options);
   }
 
   /** Takes, applies or releases a checkpoint, whichever is next. */
@@ -165,4 +166,15 @@ test("a long schedule stays out of memory, and is scanned once, when due", async
   const starts = committed.scannedRanges.map(({ from }) => from);
   expect(starts).toEqual([...new Set(starts)].sort());
   expect(starts.length).toBeLessThanOrEqual(101);
+});
+
+test("a schedule that fits in memory needs only the first scan", async () => {
+  const subject = new Subject(10, 100);
+  for (let i = 0; i < 1000; i++) {
+    subject.store.put(scheduledKey(i + 100, "key"), "value");
+    subject.store.advanceTime(i + delayMs);
+    expect((await subject.takeDue())?.atMs).toBe(i < 100 ? undefined : i);
+    if (i % 10 === 0) await subject.commit();
+  }
+  expect(subject.committed.scannedRanges).toHaveLength(1);
 });
