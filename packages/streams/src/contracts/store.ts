@@ -55,6 +55,8 @@ export interface OpenHints {
 export interface StoreCopy extends CommittedStore {
   /** The stamp of the last write, or null if the copy is new. */
   readonly stamp: CopyStamp | null;
+  /** Returns false only if the copy lacks the key. It never reads the disk. */
+  mayHave(key: string): boolean;
   /**
    * Writes the changes and the stamp atomically. Until it resolves, a read may return a key's old
    * or new value. Calls must not overlap.
@@ -119,9 +121,4 @@ export function compareKeys(a: string, b: string): number {
     return (a.codePointAt(i) as number) - (b.codePointAt(i) as number);
   }
   return a.length - b.length;
-}
-
-/** Copies a string, which may be a slice that keeps a much larger string alive. */
-export function detached(text: string): string {
-  return ` ${text}`.slice(1);
 }

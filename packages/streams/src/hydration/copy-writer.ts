@@ -2,7 +2,6 @@ import { assert, type Timer, type Timers } from "@sordini/base";
 import {
   type CommittedStore,
   type CopyStamp,
-  detached,
   type StoreChanges,
   type StoreCopy,
   type StorePartition,
@@ -32,7 +31,7 @@ interface HeldCommits {
 /** The longest time that a commit is held, and so the extra work to hydrate after a crash. */
 export const heldMsMax = 5_000;
 /** The limit of `heldTotal`. The store whose commit exceeds it writes all that it holds. */
-export const heldBytesMax = 16 << 20;
+export const heldBytesMax = 48 << 20;
 /** The memory of a map entry and of the headers of its two strings. */
 const entryBytes = 120;
 /** A hydration counts as long if its changelog spans at least this many offsets. */
@@ -44,7 +43,8 @@ const longHydrationOffsets = 50_000;
  * waiting. After a failure, every later operation fails too, because it would leave a gap.
  *
  * A task's commits are held in memory and merged, so a key that changes in 20 commits is written
- * once. Their stamp is written with them, so a crash leaves a copy that is behind but not wrong.
+ * once, and a key that is added and deleted in them is not written at all. Their stamp is written
+ * with them, so a crash leaves a copy that is behind but not wrong.
  */
 export class CopyWriter {
   readonly #context: WriterContext;
@@ -202,11 +202,16 @@ export class CopyWriter {
     const onDue = (): void => void this.#enqueue(() => this.#writeHeld()).catch(onError);
     this.#held ??= { changes: new Map(), timer: timers.after(heldMsMax, onDue), stamp, bytes: 0 };
     const held = this.#held;
+    const { copy } = this;
     let bytes = 0;
     for (const [key, value] of changes) {
-      const before = held.changes.get(key);
-      held.changes.set(before === undefined ? detached(key) : key, value);
-      bytes += sizeOf(key, value) - sizeOf(key, before);
+      bytes -= sizeOf(key, held.changes.get(key));
+      if (value === null && !copy.mayHave(key)) {
+        held.changes.delete(key);
+      } else {
+        held.changes.set(key, value);
+        bytes += sizeOf(key, value);
+      }
     }
     held.stamp = stamp;
     held.bytes += bytes;

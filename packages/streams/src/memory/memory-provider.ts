@@ -48,6 +48,10 @@ class MemoryCopy implements StoreCopy {
     this.target = target;
   }
 
+  mayHave(key: string): boolean {
+    return this.#store.get(key) !== undefined;
+  }
+
   get(key: string): string | undefined {
     return this.#store.get(key);
   }

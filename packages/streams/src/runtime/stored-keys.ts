@@ -2,10 +2,10 @@
 // runs on an instance that this one cannot reach.
 
 import type { ClientApi } from "@sordini/client";
+import { BloomFilter } from "../bloom-filter.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
 import type { Checkpoint } from "../contracts/task.ts";
 import { bufferOf } from "../operators/codecs.ts";
-import { hashOf } from "../task/hashes.ts";
 import { pinsMax } from "../task/key-conventions.ts";
 import { recordKeyOf, type Suspect } from "../task/key-placements.ts";
 
@@ -14,9 +14,8 @@ export interface TaskChanges {
   readonly checkpoint: Pick<Checkpoint, "changes">;
 }
 
-/** The size of the Bloom filter. With a million keys, one lookup in 1,600 reads a partition. */
-const filterBits = 2 ** 25;
-const bitsPerKey = 3;
+/** The size of the Bloom filter. With a million keys, one lookup in 1,200 reads a partition. */
+const filterBytes = 4 << 20;
 
 interface Entry {
   readonly partition: number;
@@ -33,7 +32,7 @@ interface Entry {
 export class StoredKeys {
   readonly #client: ClientApi;
   readonly #signal: AbortSignal;
-  readonly #filter = new Uint8Array(filterBits / 8);
+  readonly #filter = new BloomFilter(filterBytes);
   /** For each changelog, the offsets up to which the filter has the keys of its partitions. */
   readonly #offsets = new Map<string, number[]>();
   /** The live entries of the keys that a search has needed, so that one read of each is enough. */
@@ -87,7 +86,7 @@ export class StoredKeys {
       for (const { encodedKey } of suspects.filter((each) => each.partition !== partition)) {
         const name = nameOf(store, partition, encodedKey);
         if (this.#watched.has(name)) continue;
-        if (!bitsOf(partition, encodedKey).every((bit) => this.#hasBit(bit))) continue;
+        if (!this.#filter.mayHave(`${partition} ${encodedKey}`)) continue;
         added.set(name, new Set());
         sources.set(partition, { partition, from: 0 });
       }
@@ -102,10 +101,6 @@ export class StoredKeys {
     return partitions;
   }
 
-  #hasBit(bit: number): boolean {
-    return ((this.#filter[bit >>> 3] as number) & (1 << (bit & 7))) !== 0;
-  }
-
   async #catchUp(store: StoreDefinition): Promise<number[]> {
     const topic = store.changelogTopic;
     let offsets = this.#offsets.get(topic);
@@ -118,9 +113,7 @@ export class StoredKeys {
     for await (const entry of this.#read(store, sources)) {
       const { partition, offset, encodedKey } = entry;
       apply(this.#watched.get(nameOf(store, partition, encodedKey)), entry);
-      for (const bit of bitsOf(partition, encodedKey)) {
-        this.#filter[bit >>> 3] = (this.#filter[bit >>> 3] as number) | (1 << (bit & 7));
-      }
+      this.#filter.add(`${partition} ${encodedKey}`);
       offsets[partition] = offset + 1;
     }
     return offsets;
@@ -165,11 +158,4 @@ function changesByName(store: StoreDefinition, checkpoints: readonly TaskChanges
     }),
   );
   return Map.groupBy(entries, ({ partition, encodedKey }) => nameOf(store, partition, encodedKey));
-}
-
-/** Derives a key's bits in the filter from two parts of one hash. */
-function bitsOf(partition: number, encodedKey: string): number[] {
-  const hash = hashOf(`${partition} ${encodedKey}`);
-  const [first, step] = [hash % filterBits, Math.floor(hash / filterBits)];
-  return Array.from({ length: bitsPerKey }, (_, index) => (first + index * step) % filterBits);
 }

@@ -25,6 +25,7 @@ import {
   reasonOf,
   unusableError,
 } from "./failures.ts";
+import { KeyFilter } from "./key-filter.ts";
 import type { CacheSection, TextCache } from "./text-cache.ts";
 
 type Database = Level<string | Buffer>;
@@ -56,8 +57,10 @@ export class LevelCopy implements StoreCopy {
   readonly #path: string;
   readonly #database: Database;
   readonly #cache: CacheSection;
+  readonly #keys: KeyFilter;
   #last: LastBatch;
   #failure: StreamsError | null = null;
+  #isRead = false;
 
   /** Opens or creates a copy. Use `isCorruption` on the error to tell whether to replace it. */
   static async open(options: LevelCopyOptions): Promise<LevelCopy> {
@@ -81,6 +84,7 @@ export class LevelCopy implements StoreCopy {
     this.#path = path;
     this.#database = database;
     this.#cache = cache.openSection();
+    this.#keys = new KeyFilter({ isCopyEmpty: last.stamp === null });
     this.#last = last;
   }
 
@@ -88,10 +92,18 @@ export class LevelCopy implements StoreCopy {
     return this.#last.stamp;
   }
 
+  mayHave(key: string): boolean {
+    // A copy that has failed or is closed must throw when it is read.
+    return this.#failure !== null || this.#database.status !== "open" || this.#keys.mayHave(key);
+  }
+
   get(key: string): string | undefined {
+    this.#isRead = true;
+    if (!this.mayHave(key)) return undefined;
     const cached = this.#cache.get(key);
     if (cached !== undefined) return cached ?? undefined;
     const value = this.#read(key);
+    if (value === undefined) this.#keys.countMiss();
     this.#cache.add(key, value ?? null);
     return value;
   }
@@ -111,10 +123,16 @@ export class LevelCopy implements StoreCopy {
     if (this.#failure !== null) throw this.#failure;
     const number = this.#last.number + 1;
     try {
+      // Writes never overlap, so the filter cannot miss a key if it is rebuilt here.
+      if (this.#keys.needsRebuild) await this.#rebuildFilter();
       const batch = this.#database.batch();
       for (const [key, value] of changes) {
-        if (value === null) batch.del(key);
-        else batch.put(key, addChecksum(key, value));
+        if (value === null) {
+          batch.del(key);
+        } else {
+          this.#keys.add(key);
+          batch.put(key, addChecksum(key, value));
+        }
       }
       if (number === 1) batch.put(stampKeyOf(0), "", binaryKey);
       else batch.del(stampKeyOf(number - 1), binaryKey);
@@ -124,13 +142,20 @@ export class LevelCopy implements StoreCopy {
       throw this.#fail(error);
     }
     // A read during the write may have cached an old value, so the cache is updated afterwards.
-    this.#cache.update(changes);
+    // A task often reads what it has written, as a join does when a record expires. Nothing reads
+    // a copy during its first hydration, which must not fill the cache.
+    this.#cache.update(changes, { addsValues: this.#isRead });
     this.#last = { number, stamp };
   }
 
   async close(): Promise<void> {
     this.#cache.close();
     await this.#database.close();
+  }
+
+  async #rebuildFilter(): Promise<void> {
+    await using keys = this.#database.keys<string>({});
+    await this.#keys.rebuild(keys);
   }
 
   #read(key: string): string | undefined {

@@ -1,5 +1,5 @@
 import { Buffer } from "node:buffer";
-import { detached } from "../contracts/store.ts";
+import type { StoreChanges } from "../contracts/store.ts";
 
 /** The entries of one store in the cache. A null value records that the key is absent. */
 export interface CacheSection {
@@ -7,8 +7,8 @@ export interface CacheSection {
   get(key: string): string | null | undefined;
   /** Caches a key for which `get` has just returned undefined. */
   add(key: string, value: string | null): void;
-  /** Replaces the values of those keys that are cached. It adds no other keys. */
-  update(changes: ReadonlyMap<string, string | null>): void;
+  /** Replaces the values of those keys that are cached. `addsValues` also caches the others. */
+  update(changes: StoreChanges, options: { readonly addsValues: boolean }): void;
   close(): void;
 }
 
@@ -44,7 +44,7 @@ export class TextCache {
     return {
       get: (key) => this.#get(section, key),
       add: (key, value) => this.#add(section, key, value),
-      update: (changes) => this.#update(section, changes),
+      update: (changes, { addsValues }) => this.#update(section, changes, addsValues),
       close: () => {
         this.#sections.delete(section);
         section.young.clear();
@@ -65,17 +65,17 @@ export class TextCache {
     const bytes = entryBytes + sizeOf(key) + sizeOf(value);
     if (bytes > this.#generationBytes) return;
     if (this.#youngBytes + bytes > this.#generationBytes) this.#rotate();
-    section.young.set(detached(key), value);
+    section.young.set(key, value);
     this.#youngBytes += bytes;
   }
 
-  #update(section: Generations, changes: ReadonlyMap<string, string | null>): void {
-    if (section.young.size === 0 && section.old.size === 0) return;
+  #update(section: Generations, changes: StoreChanges, addsValues: boolean): void {
+    if (!addsValues && section.young.size === 0 && section.old.size === 0) return;
     for (const [key, value] of changes) {
       const young = section.young.get(key);
-      if (!section.old.delete(key) && young === undefined) continue;
-      if (young === undefined) this.#add(section, key, value);
-      else this.#replace(section, key, { before: young, after: value });
+      const wasOld = section.old.delete(key);
+      if (young !== undefined) this.#replace(section, key, { before: young, after: value });
+      else if (wasOld || (addsValues && value !== null)) this.#add(section, key, value);
     }
   }
 

@@ -44,6 +44,7 @@ class HeldDisk {
       get stamp() {
         return stampOf();
       },
+      mayHave: (key) => typeof this.entries.get(key) === "string",
       get: (key) => this.entries.get(key) ?? undefined,
       scan: async () => sorted(this.entries),
       write: async (batch, stamp) => {

@@ -75,6 +75,20 @@ test("commits reach the disk with their offset, and later ones do not delay that
   expect(onDisk()).toEqual(["2", undefined, 5]);
 });
 
+test("a key that is added and deleted while it is held costs no memory and no write", async () => {
+  const { context, writer } = await holding();
+  const { bytes } = context.heldTotal;
+  await writer.apply(changes({ brief: "1" }), 5);
+  await writer.apply(changes({ brief: null }), 6);
+  expect([writer.entries().get("brief"), context.heldTotal.bytes]).toEqual([undefined, bytes]);
+  const write = vi.spyOn(writer.copy, "write");
+  await writer.close();
+  expect(write).toHaveBeenCalledExactlyOnceWith(
+    changes({ a: "1", b: null }),
+    expect.objectContaining({ nextOffset: 6 }),
+  );
+});
+
 test("reads and scans see held changes, also while those are being written", async () => {
   const { writer } = await holding();
   const entries = writer.entries();

@@ -6,6 +6,7 @@ import { Level } from "level";
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { StoreCopy } from "../../src/contracts/store.ts";
 import { unusableError } from "../../src/stores/failures.ts";
+import { missesPerRebuildMin } from "../../src/stores/key-filter.ts";
 import { openStateDirectory } from "../../src/stores/state-directory.ts";
 import { changes, stampAt, target, temporaryDirectory } from "./support.ts";
 
@@ -163,6 +164,18 @@ describe("a corrupt store", () => {
     await expect(copy.write(changes({}), stampAt(101))).rejects.toThrow(message);
     await provider.close();
     await expectRebuilt(stateDir, "found while it was last in use");
+  });
+
+  test("does not get a filter that lacks the keys of an unreadable block", async () => {
+    const { stateDir, path } = await createStore();
+    const converting = await open(stateDir);
+    await converting.open(target);
+    await converting.close();
+    await edit(path, ".ldb", (bytes) => bytes.fill(0xff, 0, 20));
+    const copy = await (await open(stateDir)).open(target);
+    for (let i = 0; i < missesPerRebuildMin; i++) copy.get(`absent ${i}`);
+    await expect(copy.write(changes({}), stampAt(101))).rejects.toThrow("is corrupt");
+    expect(() => copy.get("1")).toThrow("is corrupt");
   });
 
   /** Writes one entry to a table file, and flips a bit in the first character of `text` there. */

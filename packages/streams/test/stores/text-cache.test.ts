@@ -22,7 +22,17 @@ test("a write replaces cached values, and evicts one that has outgrown the cache
   section.add("absent", null);
   section.add("deleted", "1");
   section.add("grown", "1");
-  section.update(changes({ absent: "2", deleted: null, grown: "x".repeat(6_000), unread: "3" }));
+  const written = changes({ absent: "2", deleted: null, grown: "x".repeat(6_000), unread: "3" });
+  section.update(written, { addsValues: false });
   const cached = ["absent", "deleted", "grown", "unread"].map((key) => section.get(key));
   expect(cached).toEqual(["2", null, undefined, undefined]);
+});
+
+test("a write can add its values, within the bound, but adds no deletions", () => {
+  const section = new TextCache(10_000).openSection();
+  const keys = Array.from({ length: 100 }, (_, i) => `${i}`);
+  section.update(new Map(keys.map((key) => [key, "x".repeat(1_000)])), { addsValues: true });
+  section.update(changes({ added: "1", deleted: null }), { addsValues: true });
+  expect([section.get("added"), section.get("deleted")]).toEqual(["1", undefined]);
+  expect(keys.filter((key) => section.get(key) !== undefined).length).toBeLessThan(10);
 });

@@ -92,6 +92,7 @@ export class StateDirectory {
       get stamp() {
         return writes.at(-1)?.stamp ?? null;
       },
+      mayHave: (key) => contents.get(key) !== undefined,
       get: (key) => contents.get(key),
       async scan(range) {
         const entries = await contents.scan(range);
