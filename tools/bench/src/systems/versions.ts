@@ -66,8 +66,9 @@ function sourcesIn(directory: string): Programs {
 
 /** The bundler runs in a process of its own, so that its threads and memory end with it. */
 async function build(): Promise<Programs> {
-  const output = installDirectory("bench-build");
-  rmSync(output, { recursive: true });
+  // Another run in this checkout may be using its own build.
+  const output = installDirectory(`bench-build-${process.pid}`);
+  process.once("exit", () => rmSync(output, { recursive: true, force: true }));
   const script = fileURLToPath(new URL("./build.ts", import.meta.url));
   await run(process.execPath, [script, output]);
   return {

@@ -65,7 +65,8 @@ export function loadRow(load: Load, groups: readonly string[], warmUps: readonly
 export function warmUpOf(load: Load): WarmUp {
   const { work, usesTls, kafkaConfig, sordiniConfig } = load;
   const configs = Object.keys({ ...kafkaConfig, ...sordiniConfig });
-  const path = [work.mode, work.codec, usesTls && "TLS", ...configs].filter(Boolean).join(" ");
+  const parts = [work.mode, work.recordBytes, work.codec, usesTls && "TLS", ...configs];
+  const path = parts.filter(Boolean).join(" ");
   return { path, run: (bench) => measure({ ...load, work: { ...work, bytesPerS: 0 } }, bench) };
 }
 

@@ -25,11 +25,17 @@ interface Library {
   readonly module: string;
 }
 
-type Turn = Usage & { readonly seconds: number };
+interface Turn extends Usage {
+  readonly seconds: number;
+  /** The records of all earlier turns. */
+  readonly recordsBefore: number;
+}
 
 const confluent = { name: "@confluentinc/kafka-javascript", version: "1.11.1" };
 /** Consuming costs less than sending, so the input is what the SDK sends in this many runs. */
-const inputRuns = 3;
+const inputRuns = 2.5;
+/** Each program is a new process, whose own code must be compiled first. */
+const leadInFactor = 2;
 
 export const clientRows: readonly Row[] = Object.entries(workloads).map(
   ([workload, { title }]) => ({
@@ -50,7 +56,10 @@ export const clientRows: readonly Row[] = Object.entries(workloads).map(
     warmUps: [bulk, manyWaiting, steady].map(warmUpOf),
     seconds({ versions, settings }) {
       const peerRuns = workload === "consume" ? 6 + inputRuns : 4.3;
-      return (versions.length + peerRuns) * (1 + settings.leadInSeconds + settings.seconds);
+      return (
+        (versions.length + peerRuns) *
+        (1 + leadInFactor * settings.leadInSeconds + settings.seconds)
+      );
     },
     measure: (bench) => measure(workload as Workload, bench),
   }),
@@ -58,7 +67,9 @@ export const clientRows: readonly Row[] = Object.entries(workloads).map(
 
 /** The broker is Kafka's if there is one, so that it favors no client. */
 async function measure(workload: Workload, bench: Bench) {
-  const { clusters, settings } = bench;
+  const { clusters } = bench;
+  const leadInSeconds = leadInFactor * bench.settings.leadInSeconds;
+  const settings = { ...bench.settings, leadInSeconds };
   const clusterOf = (wanted: string) => clusters.find(({ side }) => side === wanted);
   const cluster = (clusterOf(kafka.side) ?? clusterOf(ownSide)) as Cluster;
   const libraries = await librariesOf(bench);
@@ -75,17 +86,22 @@ async function measure(workload: Workload, bench: Bench) {
     // The kernel would otherwise write the input to the disk during a turn.
     await run("sync", ["--file-system", cluster.nodes[0].dataDirectory]);
   }
-  const programs: (Contender<Turn> & { totalRecords(): number })[] = [];
+  const programs: Contender<Turn>[] = [];
   for (const library of libraries) {
     for (const isTuned of tunable[library.client].includes(workload) ? [false, true] : [false]) {
       const side = isTuned ? `${library.side}${tunedSuffix}` : library.side;
       programs.push(stack.use(await start(side, { ...target, ...library, workload, isTuned })));
     }
   }
-  const samples = await takeTurns(programs, { ...settings, figuresOf });
-  const idle = programs.find((program) => program.totalRecords() >= inputRecords);
-  if (idle !== undefined) throw new Error(`${idle.side} has reached the end of its input`);
-  return samples;
+  // Some consumers decode seconds' worth of records at once, which only a long sample evens out.
+  const samples = workload === "consume" ? 1 : settings.samples;
+  // A consumer that has reached the end of the input is idle, so its later turns do not count.
+  const isBusy = ({ recordsBefore }: Turn): boolean => recordsBefore < inputRecords;
+  return await takeTurns(programs, {
+    ...settings,
+    samples,
+    figuresOf: (turns) => figuresOf(turns.filter(isBusy)),
+  });
 }
 
 /** A program is paused between turns, because a client also works in the background. */
@@ -102,16 +118,18 @@ async function start(side: string, job: Target) {
     await sleep(seconds * 1000);
     const usage = await child.request<Usage>("report");
     child.pause();
+    const recordsBefore = totalRecords;
     totalRecords += usage.records;
-    return { ...usage, seconds: (performance.now() - startedMs) / 1000 };
+    return { ...usage, recordsBefore, seconds: (performance.now() - startedMs) / 1000 };
   };
   const kept = stack.move();
   const dispose = (): Promise<void> => kept.disposeAsync();
-  return { side, turn, totalRecords: () => totalRecords, [Symbol.asyncDispose]: dispose };
+  return { side, turn, [Symbol.asyncDispose]: dispose };
 }
 
-/** A client with large fetches may finish no record in a short sample, which counts as one. */
+/** A sample without a finished record counts one, because a ratio needs positive figures. */
 function figuresOf(turns: readonly Turn[]): Figures {
+  if (turns.length === 0) throw new Error("A consumer has read its whole input in the lead-in");
   const records = Math.max(1, totalOf(turns, "records"));
   return {
     rate: records / totalOf(turns, "seconds"),
