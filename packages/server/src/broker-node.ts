@@ -345,7 +345,14 @@ async function openDirectory(
   events: LogDirectoryEvents,
   clock: Clock,
 ): Promise<LogDirectory | Failure> {
-  const files = new NodeFiles(metrics?.recorder);
+  let hasLoggedRefusal = false;
+  const files = new NodeFiles({
+    onFsync: (durationMs) => metrics?.recorder.onFsync(durationMs),
+    onDirectIoRefused(refusal) {
+      if (!hasLoggedRefusal) log.info("Direct I/O was refused; using the page cache", refusal);
+      hasLoggedRefusal = true;
+    },
+  });
   const directory = resolve(config.logDirectory);
   const space = await diskSpaceOf(files, directory);
   return openLogDirectory({

@@ -13,7 +13,7 @@ import {
 } from "@sordini/storage";
 import { lockDirectory } from "./ports/directory-lock.ts";
 import { codeOf, fileErrorOf, withFileErrors } from "./ports/file-errors.ts";
-import { type FsyncObserver, NodeFile } from "./ports/node-file.ts";
+import { type FileObserver, NodeFile } from "./ports/node-file.ts";
 import { shortCalls } from "./ports/short-calls.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
 import { withBulkThread } from "./ports/thread-pool.ts";
@@ -33,9 +33,9 @@ const modes = { file: 0o660, directory: 0o770 };
 
 /** Implements the `Files` port with the operating system's file system. */
 export class NodeFiles implements Files {
-  readonly #observer: FsyncObserver | undefined;
+  readonly #observer: FileObserver | undefined;
 
-  constructor(observer?: FsyncObserver) {
+  constructor(observer?: FileObserver) {
     this.#observer = observer;
   }
 

@@ -69,10 +69,10 @@ function watchSystem(faults: Faults = {}) {
 
 async function newFile() {
   const { directory } = await emptyDirectory();
-  const onFsync = vi.fn();
+  const observer = { onFsync: vi.fn(), onDirectIoRefused: vi.fn() };
   const name = path.join(directory, "file");
-  const file = await new NodeFiles({ onFsync }).open(name, "create");
-  return { file, name, onFsync };
+  const file = await new NodeFiles(observer).open(name, "create");
+  return { file, name, ...observer };
 }
 
 describe.runIf(supports.directIo)("direct I/O", () => {
@@ -99,12 +99,13 @@ describe.runIf(supports.directIo)("direct I/O", () => {
     expect(direct.size).toBe(0);
   });
 
-  test("a refused durable write is repeated through the cache and synced, as are later ones", async () => {
-    const { file } = await newFile();
+  test("a refused durable write is repeated through the cache, and synced", async () => {
+    const { file, name, onDirectIoRefused } = await newFile();
     const { calls } = watchSystem({ write: "EINVAL" });
     for (const position of [0, 4096]) await file.writeDurably([large.subarray(0, 4096)], position);
     await file.close();
     expect(calls).toEqual(["durable 0+4096", "cached 0+4096", "sync", "cached 4096+4096", "sync"]);
+    expect(onDirectIoRefused.mock.calls).toEqual([[{ path: name, reason: "EINVAL" }]]);
   });
 
   test("direct I/O resumes after a lack of descriptors", async () => {

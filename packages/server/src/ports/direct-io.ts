@@ -1,6 +1,7 @@
 import fs from "node:fs";
 import { supports } from "@sordini/platform";
 import { codeOf } from "./file-errors.ts";
+import { isOutOfDescriptors } from "./spare-descriptors.ts";
 import { writeFully } from "./write-fully.ts";
 
 const { O_WRONLY, O_DIRECT, O_DSYNC } = fs.constants;
@@ -10,20 +11,27 @@ const slabBytes = 256 << 10;
 const idleSlabsMax = 32;
 const idleSlabs: Uint8Array[] = [];
 
+export interface DirectWriterOptions {
+  /** Whether a write completes only when its bytes survive a power loss (`O_DSYNC`). */
+  readonly isDurable: boolean;
+  readonly onRefused: (error: Error) => void;
+}
+
 /**
- * Writes whole pages of one open file past the page cache (`O_DIRECT`), through a second descriptor.
- * A file system may refuse that when the descriptor is opened, or only at a write. In both cases the
- * caller writes the same bytes through the cache, and direct I/O is not tried on that file again.
+ * Writes whole pages of an open file past the page cache (`O_DIRECT`), through a second descriptor.
+ * A file system may refuse that when the descriptor is opened, or only at a write. The caller then
+ * writes the same bytes through the cache, and direct I/O is not tried on that file again.
  */
 export class DirectWriter {
   readonly #original: number;
   readonly #flags: number;
+  readonly #onRefused: DirectWriterOptions["onRefused"];
   #descriptor: number | undefined;
   #writeCount = 0;
   #isRefused = !supports.directIo;
 
-  /** With `isDurable`, a write completes only when its bytes survive a power loss (`O_DSYNC`). */
-  constructor(original: number, { isDurable }: { readonly isDurable: boolean }) {
+  constructor(original: number, { isDurable, onRefused }: DirectWriterOptions) {
+    this.#onRefused = onRefused;
     this.#original = original;
     this.#flags = O_WRONLY | O_DIRECT | (isDurable ? O_DSYNC : 0);
   }
@@ -46,7 +54,7 @@ export class DirectWriter {
       return true;
     } catch (error) {
       if (codeOf(error) !== "EINVAL") throw error;
-      this.#isRefused = true;
+      this.#refuse(error);
       return false;
     } finally {
       this.#writeCount -= 1;
@@ -68,9 +76,14 @@ export class DirectWriter {
       return fs.openSync(`/proc/self/fd/${this.#original}`, this.#flags);
     } catch (error) {
       // The original descriptor can do the write whatever the cause is, and reports a real failure.
-      this.#isRefused = !/^E[MN]FILE$/.test(codeOf(error));
+      if (!isOutOfDescriptors(error)) this.#refuse(error);
       return undefined;
     }
+  }
+
+  #refuse(error: unknown): void {
+    this.#isRefused = true;
+    this.#onRefused(error as Error);
   }
 }
 

@@ -21,23 +21,25 @@ const uncachedBytesMin = 128 * 1024;
 /** All files share this buffer, which is safe because only synchronous writes use it. */
 const scratch = Buffer.allocUnsafeSlow(syncWriteBytesMax);
 
-export interface FsyncObserver {
+export interface FileObserver {
   /** The duration includes the wait for a thread of Node's pool. */
   onFsync(durationMs: number): void;
+  /** Reports that this file is written through the page cache from now on. */
+  onDirectIoRefused(refusal: { readonly path: string; readonly reason: string }): void;
 }
 
 export interface NodeFileOptions {
   readonly path: string;
   readonly descriptor: number;
   readonly isWritable: boolean;
-  readonly observer: FsyncObserver | undefined;
+  readonly observer: FileObserver | undefined;
 }
 
 /** Implements the `File` port with a file descriptor. */
 export class NodeFile implements File {
   readonly #path: string;
   readonly #descriptor: number;
-  readonly #observer: FsyncObserver | undefined;
+  readonly #observer: FileObserver | undefined;
   /** A file that is open for reading has neither, because they would reopen it for writing. */
   readonly #uncached: DirectWriter | undefined;
   readonly #durable: DirectWriter | undefined;
@@ -47,8 +49,10 @@ export class NodeFile implements File {
     this.#path = path;
     this.#descriptor = descriptor;
     if (!isWritable) return;
-    this.#uncached = new DirectWriter(descriptor, { isDurable: false });
-    this.#durable = new DirectWriter(descriptor, { isDurable: true });
+    const onRefused = (error: Error) =>
+      observer?.onDirectIoRefused({ path, reason: error.message });
+    this.#uncached = new DirectWriter(descriptor, { isDurable: false, onRefused });
+    this.#durable = new DirectWriter(descriptor, { isDurable: true, onRefused });
   }
 
   write(buffers: readonly Uint8Array[], position: number): void | Promise<void> {

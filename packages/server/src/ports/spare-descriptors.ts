@@ -76,6 +76,6 @@ class SpareDescriptors {
 /** The process shares one reserve because the descriptor limit applies to the whole process. */
 export const spareDescriptors = new SpareDescriptors();
 
-function isOutOfDescriptors(error: unknown): boolean {
+export function isOutOfDescriptors(error: unknown): boolean {
   return error instanceof Error && "code" in error && /^E[MN]FILE$/.test(String(error.code));
 }
