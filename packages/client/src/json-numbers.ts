@@ -1,5 +1,5 @@
 // JSON.parse gives the digits of a number only to a reviver, which makes it seven times as slow.
-// So this module finds the digits in the text, and the place of each number in the parsed value.
+// So this module finds the digits in the text, and the property of each number in the parsed value.
 
 type Members = Record<string | number, unknown>;
 
@@ -31,7 +31,7 @@ const largeDigitsMin = 16;
 
 /**
  * Lists the large numbers of valid JSON in the order of the text. The only item of `root` is the
- * result of JSON.parse. If a key is repeated, so may a place be, and then its last entry counts.
+ * result of JSON.parse. If a key is repeated, so may a property be, and then its last entry counts.
  */
 export function findLargeNumbers(text: string, root: [unknown]): LargeNumber[] {
   const found: LargeNumber[] = [];

@@ -1,8 +1,8 @@
 import { pageBytes } from "../ports/files.ts";
 
 /**
- * A copy of the page in which the journal's last group ends. The next group starts in that page, and
- * writing a whole page means writing its earlier bytes again.
+ * A copy of the page in which the journal's last group ends. The next group starts in that page,
+ * and writing a whole page means writing its earlier bytes again.
  */
 export class PartialPage {
   readonly #bytes = new Uint8Array(pageBytes);

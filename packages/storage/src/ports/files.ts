@@ -59,7 +59,7 @@ export interface File {
   writeUncached(buffers: readonly Uint8Array[], position: number): void | Promise<void>;
   /**
    * Like `writeUncached`, but resolves only when these bytes are durable. Other writes may remain
-   * unsynced. It reads nothing from the disk if the bytes start and end at multiples of `pageBytes`.
+   * unsynced. It reads nothing from the disk if it covers whole pages (`pageBytes`).
    */
   writeDurably(buffers: readonly Uint8Array[], position: number): Promise<void>;
   /** Reads `length` bytes into a new buffer, or fewer if the file ends earlier. */

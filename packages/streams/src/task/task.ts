@@ -38,7 +38,7 @@ const defaultScanLimit = 1024;
  * whose keys all fit needs no scans, each of which would make it write its held changes.
  */
 const keptKeysTotal = 32_768;
-const heldBytesMax = 16 * 1024 * 1024;
+const heldRecordBytesMax = 16 * 1024 * 1024;
 
 /**
  * Moves jobs through a pipeline of stages. Without `mapAsync` there is only one. Jobs never
@@ -209,7 +209,7 @@ class StagedTask implements Task {
     if (this.#time !== null && job.origin.kind === "entry" && job.watermarks === null) {
       this.#held.push(job);
       this.#heldBytes += sizeOfJob(job);
-      if (this.#heldBytes > heldBytesMax) this.#addHeld(true);
+      if (this.#heldBytes > heldRecordBytesMax) this.#addHeld(true);
       return;
     }
     this.#addHeld();
