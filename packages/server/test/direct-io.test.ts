@@ -89,8 +89,10 @@ describe.runIf(supports.directIo)("direct I/O", () => {
     });
   });
 
-  test("a durable write of whole pages is one system call, which counts as a sync", async () => {
+  test("a durable overwrite of whole pages is one system call, and counts as a sync", async () => {
     const { file, onFsync } = await newFile();
+    await file.writeDurably([large.subarray(0, 100), large.subarray(100, 8193)], 0);
+    onFsync.mockClear();
     const { calls, direct } = watchSystem();
     await file.writeDurably([large.subarray(0, 100), large.subarray(100, pageBytes)], pageBytes);
     await file.close();
@@ -99,13 +101,31 @@ describe.runIf(supports.directIo)("direct I/O", () => {
     expect(direct.size).toBe(0);
   });
 
+  // In some versions of Linux, O_DSYNC does not sync the size that a direct write gives a file.
+  test("a durable write that extends the file is synced, also after a truncation", async () => {
+    const { file, onFsync } = await newFile();
+    const { calls, direct } = watchSystem();
+    await file.writeDurably([large.subarray(0, 8192)], 0);
+    await file.writeDurably([large.subarray(0, 8192)], 4096);
+    expect(calls.splice(0)).toEqual(["direct 0+8192", "sync", "direct 4096+8192", "sync"]);
+    await file.truncate(4096);
+    for (const position of [0, 4096]) await file.writeDurably([large.subarray(0, 4096)], position);
+    await file.close();
+    expect(calls).toEqual(["durable 0+4096", "direct 4096+4096", "sync"]);
+    expect(onFsync).toHaveBeenCalledTimes(4);
+    expect(direct.size).toBe(0);
+  });
+
   test("a refused durable write is repeated through the cache, and synced", async () => {
     const { file, name, onDirectIoRefused } = await newFile();
     const { calls } = watchSystem({ write: "EINVAL" });
     for (const position of [0, 4096]) await file.writeDurably([large.subarray(0, 4096)], position);
+    expect(calls).toEqual(["direct 0+4096", "cached 0+4096", "sync", "cached 4096+4096", "sync"]);
+    expect(onDirectIoRefused.mock.calls).toEqual([[{ path: name, reason: "EINVAL" }]]);
+    calls.length = 0;
+    for (const position of [0, 4096]) await file.writeDurably([large.subarray(0, 4096)], position);
     await file.close();
     expect(calls).toEqual(["durable 0+4096", "cached 0+4096", "sync", "cached 4096+4096", "sync"]);
-    expect(onDirectIoRefused.mock.calls).toEqual([[{ path: name, reason: "EINVAL" }]]);
   });
 
   test("direct I/O resumes after a lack of descriptors", async () => {
@@ -122,6 +142,7 @@ describe.runIf(supports.directIo)("direct I/O", () => {
   // A second attempt could succeed although the disk has lost the bytes (I26).
   test.each(["EIO", "ENOSPC"])("%s is reported, and the write is not repeated", async (code) => {
     const { file } = await newFile();
+    await file.writeDurably([large.subarray(0, 4097)], large.length);
     const { calls, direct } = watchSystem({ write: code });
     await expect(file.writeDurably([large], 0)).rejects.toMatchObject({ name: "FileError", code });
     await expect(file.writeUncached([large], 0)).rejects.toMatchObject({ name: "FileError", code });
@@ -152,8 +173,11 @@ describe.runIf(supports.directIo)("direct I/O", () => {
     }
     const fdatasync = vi.spyOn(fs, "fdatasync");
     const unaligned = [large.subarray(1), large.subarray(0, 1)];
-    await withFile(files, { path: name, mode: "write" }, (file) => file.writeDurably(unaligned, 0));
-    expect(fdatasync).not.toHaveBeenCalled();
+    await withFile(files, { path: name, mode: "write" }, async (file) => {
+      await file.writeDurably([large], 0);
+      await file.writeDurably(unaligned, 0);
+    });
+    expect(fdatasync).toHaveBeenCalledOnce();
     expect(fs.readFileSync(name).equals(Buffer.concat(unaligned))).toBe(true);
   });
 });

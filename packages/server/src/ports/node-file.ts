@@ -43,6 +43,8 @@ export class NodeFile implements File {
   /** A file that is open for reading has neither, because they would reopen it for writing. */
   readonly #uncached: DirectWriter | undefined;
   readonly #durable: DirectWriter | undefined;
+  /** The file is known to have at least this size after a power loss. */
+  #durableSizeBytes = 0;
 
   constructor({ path, descriptor, isWritable, observer }: NodeFileOptions) {
     this.#observer = observer;
@@ -101,22 +103,31 @@ export class NodeFile implements File {
     }
   }
 
+  /**
+   * Only an overwrite relies on `O_DSYNC`. From Linux 5.5 until its commit 91562895f803 (6.7), ext4
+   * completes such a direct write before the file's new size is durable, so a power loss could
+   * remove the bytes. A write that may extend the file is therefore followed by a sync.
+   */
   async writeDurably(buffers: readonly Uint8Array[], position: number): Promise<void> {
-    const direct = this.#durable;
-    const isAligned = position % pageBytes === 0 && sizeOf(buffers) % pageBytes === 0;
+    const end = position + sizeOf(buffers);
+    const isOverwrite = end <= this.#durableSizeBytes;
+    const direct = isOverwrite ? this.#durable : this.#uncached;
+    const isAligned = position % pageBytes === 0 && end % pageBytes === 0;
+    let isWritten = false;
     if (isAligned && direct?.isRefused === false) {
       const startMs = performance.now();
       try {
-        const isWritten = await direct.write(buffers, position);
-        if (isWritten) return this.#observer?.onFsync(performance.now() - startMs);
+        isWritten = await direct.write(buffers, position);
       } catch (error) {
         throw fileErrorOf(this.#path, error);
       }
+      if (isWritten && isOverwrite) return this.#observer?.onFsync(performance.now() - startMs);
     }
-    const writing = this.write(buffers, position);
+    const writing = isWritten ? undefined : this.write(buffers, position);
     // Awaiting a synchronous write would let the caller's other work delay the start of the sync.
     if (writing instanceof Promise) await writing;
     await this.sync();
+    if (end > position) this.#durableSizeBytes = Math.max(this.#durableSizeBytes, end);
   }
 
   read(range: { position: number; length: number }): Promise<Uint8Array> {
@@ -148,6 +159,7 @@ export class NodeFile implements File {
   }
 
   async truncate(sizeBytes: number): Promise<void> {
+    this.#durableSizeBytes = Math.min(this.#durableSizeBytes, sizeBytes);
     await withFileErrors(this.#path, () => ftruncate(this.#descriptor, sizeBytes));
   }
 
@@ -155,6 +167,7 @@ export class NodeFile implements File {
   async close(): Promise<void> {
     await withFileErrors(this.#path, async () => {
       fs.closeSync(this.#descriptor);
+      this.#uncached?.release();
       this.#durable?.release();
     });
   }
