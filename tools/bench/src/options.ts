@@ -58,7 +58,7 @@ It exits with 1 if a row fails or exceeds a limit, and with 2 for an invalid opt
 
 Examples:
   npm run bench -- writes replays --beside last-release
-  npm run bench -- published --results tools/bench/results.json
+  npm run bench -- published --results tools/bench/results.json --again
 `;
 
 function bothOf(key: keyof typeof repeatedSettings): string {

@@ -41,8 +41,8 @@ export function describeHeadlines(lines: readonly Line[], { machine }: Results):
   };
   return [
     `On ${machine.cores} cores, Sordini starts in ${both("failover startS")},`,
-    `fails over after a crash in ${both("failover crashS")},`,
-    `and idles in ${both("failover idleMb")}.`,
+    `replaces a crashed partition leader in ${both("failover crashS")}`,
+    `unless that node is also the controller, and idles in ${both("failover idleMb")}.`,
     `It writes large batches at ${percent("bulk-rf3 rate")} of Kafka's rate,`,
     `batches of JSON at ${percent("json-lz4 rate")},`,
     `and single records at ${percent("many-waiting rate")} from 64 producers`,

@@ -27,8 +27,8 @@ interface Library {
 
 interface Turn extends Usage {
   readonly seconds: number;
-  /** The records of all earlier turns. */
-  readonly recordsBefore: number;
+  /** The records of this turn and all earlier ones. */
+  readonly totalRecords: number;
 }
 
 const confluent = { name: "@confluentinc/kafka-javascript", version: "1.11.1" };
@@ -95,8 +95,8 @@ async function measure(workload: Workload, bench: Bench) {
   }
   // Some consumers decode seconds' worth of records at once, which only a long sample evens out.
   const samples = workload === "consume" ? 1 : settings.samples;
-  // A consumer that has reached the end of the input is idle, so its later turns do not count.
-  const isBusy = ({ recordsBefore }: Turn): boolean => recordsBefore < inputRecords;
+  // A consumer that has reached the end of the input is idle, so its last turns do not count.
+  const isBusy = ({ totalRecords }: Turn): boolean => totalRecords < inputRecords;
   return await takeTurns(programs, {
     ...settings,
     samples,
@@ -118,9 +118,8 @@ async function start(side: string, job: Target) {
     await sleep(seconds * 1000);
     const usage = await child.request<Usage>("report");
     child.pause();
-    const recordsBefore = totalRecords;
     totalRecords += usage.records;
-    return { ...usage, recordsBefore, seconds: (performance.now() - startedMs) / 1000 };
+    return { ...usage, totalRecords, seconds: (performance.now() - startedMs) / 1000 };
   };
   const kept = stack.move();
   const dispose = (): Promise<void> => kept.disposeAsync();
