@@ -349,7 +349,7 @@ async function openDirectory(
   const files = new NodeFiles({
     onFsync: (durationMs) => metrics?.recorder.onFsync(durationMs),
     onDirectIoRefused(refusal) {
-      if (!hasLoggedRefusal) log.info("Direct I/O was refused; using the page cache", refusal);
+      if (!hasLoggedRefusal) log.info("Cannot use direct I/O; using the page cache", refusal);
       hasLoggedRefusal = true;
     },
   });

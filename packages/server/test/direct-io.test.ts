@@ -20,7 +20,11 @@ async function emptyDirectory() {
 
 type WriteArguments = [number, Buffer[], number, (...results: unknown[]) => void];
 
+const [ext4, xfs, fuse, nfs] = [0xef53, 0x5846_5342, 0x6573_5546, 0x6969];
+
 interface Faults {
+  /** The type of the file system. Default: ext4. */
+  type?: number;
   /** The error of opening a file for direct I/O. */
   open?: string | undefined;
   /** The error of a direct write. */
@@ -38,6 +42,7 @@ function watchSystem(faults: Faults = {}) {
   const direct = new Map<number, string>();
   const calls: string[] = [];
   const errorOf = (code: string) => Object.assign(new Error(code), { code });
+  vi.spyOn(fs, "statfsSync").mockReturnValue({ type: faults.type ?? ext4 } as never);
   vi.spyOn(fs, "openSync").mockImplementation((name, flags, mode) => {
     if ((Number(flags) & O_DIRECT) === 0) return openSync(name, flags, mode);
     if (faults.open !== undefined) throw errorOf(faults.open);
@@ -128,6 +133,17 @@ describe.runIf(supports.directIo)("direct I/O", () => {
     expect(calls).toEqual(["durable 0+4096", "cached 0+4096", "sync", "cached 4096+4096", "sync"]);
   });
 
+  test.each([fuse, nfs])("the file system %i gets only cached writes and syncs", async (type) => {
+    const { file, onDirectIoRefused } = await newFile();
+    const { calls } = watchSystem({ type });
+    for (let i = 0; i < 2; i++) await file.writeDurably([large.subarray(0, 4096)], 0);
+    await file.writeUncached([large], 0);
+    await file.close();
+    const synced = ["cached 0+4096", "sync"];
+    expect(calls).toEqual([...synced, ...synced, `cached 0+${large.length}`]);
+    expect(onDirectIoRefused).toHaveBeenCalled();
+  });
+
   test("direct I/O resumes after a lack of descriptors", async () => {
     const { file } = await newFile();
     const faults: Faults = { open: "EMFILE" };
@@ -166,6 +182,7 @@ describe.runIf(supports.directIo)("direct I/O", () => {
   test("a file system that has direct I/O accepts the buffers", async ({ skip }) => {
     const { files, directory } = await emptyDirectory();
     const name = path.join(directory, "file");
+    skip(![ext4, xfs].includes(fs.statfsSync(directory).type), "it needs ext4 or XFS");
     try {
       fs.closeSync(fs.openSync(name, fs.constants.O_CREAT | fs.constants.O_WRONLY | O_DIRECT));
     } catch {

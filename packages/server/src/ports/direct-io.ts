@@ -6,6 +6,12 @@ import { writeFully } from "./write-fully.ts";
 
 const { O_WRONLY, O_DIRECT, O_DSYNC } = fs.constants;
 
+/**
+ * The `statfs` types of ext4 and XFS. Elsewhere, direct I/O can be unsafe or slow: FUSE may pass
+ * `O_DSYNC` to a daemon that ignores it, and NFS writes all cached pages when a descriptor closes.
+ */
+const suitableFileSystems = new Set([0xef53, 0x5846_5342]);
+
 const slabBytes = 256 << 10;
 /** This covers a group commit of the usual maximum size. */
 const idleSlabsMax = 32;
@@ -28,6 +34,7 @@ export class DirectWriter {
   readonly #onRefused: DirectWriterOptions["onRefused"];
   #descriptor: number | undefined;
   #writeCount = 0;
+  #isSuitable = false;
   #isRefused = !supports.directIo;
 
   constructor(original: number, { isDurable, onRefused }: DirectWriterOptions) {
@@ -71,14 +78,17 @@ export class DirectWriter {
   }
 
   #open(): number | undefined {
+    // The file's own path could lead to another file by now.
+    const path = `/proc/self/fd/${this.#original}`;
     try {
-      // The file's own path could lead to another file by now.
-      return fs.openSync(`/proc/self/fd/${this.#original}`, this.#flags);
+      this.#isSuitable ||= suitableFileSystems.has(fs.statfsSync(path).type);
+      if (this.#isSuitable) return fs.openSync(path, this.#flags);
+      this.#refuse(new Error("the file system is neither ext4 nor XFS"));
     } catch (error) {
       // The original descriptor can do the write whatever the cause is, and reports a real failure.
       if (!isOutOfDescriptors(error)) this.#refuse(error);
-      return undefined;
     }
+    return undefined;
   }
 
   #refuse(error: unknown): void {
