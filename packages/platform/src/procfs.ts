@@ -84,3 +84,8 @@ function ifVisible<T>(read: () => T): T | null {
     throw error;
   }
 }
+
+/** Returns a path that opens the file behind a descriptor again, even if it has been renamed. */
+export function descriptorPath(descriptor: number): string {
+  return `/proc/self/fd/${descriptor}`;
+}

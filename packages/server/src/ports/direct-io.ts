@@ -1,5 +1,5 @@
 import fs from "node:fs";
-import { supports } from "@sordini/platform";
+import { descriptorPath, supports } from "@sordini/platform";
 import { codeOf } from "./file-errors.ts";
 import { isOutOfDescriptors } from "./spare-descriptors.ts";
 import { writeFully } from "./write-fully.ts";
@@ -79,7 +79,7 @@ export class DirectWriter {
 
   #open(): number | undefined {
     // The file's own path could lead to another file by now.
-    const path = `/proc/self/fd/${this.#original}`;
+    const path = descriptorPath(this.#original);
     try {
       this.#isSuitable ||= suitableFileSystems.has(fs.statfsSync(path).type);
       if (this.#isSuitable) return fs.openSync(path, this.#flags);
