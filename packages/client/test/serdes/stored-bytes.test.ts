@@ -7,8 +7,8 @@ import { jsonSchema } from "../../src/serdes/json-schema.ts";
 import { protobuf } from "../../src/serdes/protobuf.ts";
 import { type Format, outcomesOf } from "./generated/outcomes.ts";
 
-// The digests were recorded at commit 1b5aa8d0a. To find the value that has changed, call
-// `outcomesOf` with the serdes of that commit too, and compare the lines.
+// These bytes are keys, so a digest must not change. To find the value that has changed one,
+// compare the lines of `outcomesOf` with and without your change.
 test.each<[Format, number, string]>([
   ["avro", 400, "49f2331d32a796ed"],
   ["protobuf", 80, "c1b4dc2a84e1c157"],
