@@ -180,6 +180,9 @@ async function spaceOf(
   directory: string,
 ): Promise<Record<"totalBytes" | "freeBytes" | "reservedBytes", number>> {
   const stats = await withFileErrors(directory, () => fs.promises.statfs(directory));
+  // A file system without a capacity, such as ramfs, reports zeros, although it is not full.
+  const unlimited = 2 ** 50;
+  if (stats.blocks === 0) return { totalBytes: unlimited, freeBytes: unlimited, reservedBytes: 0 };
   const blockBytes = stats.frsize || stats.bsize;
   return {
     totalBytes: stats.blocks * blockBytes,

@@ -44,6 +44,18 @@ test.each([{ bsize: 1 << 20, frsize: 4096 }, { bsize: 4096 }])(
   },
 );
 
+test("a file system that reports no size, such as ramfs, is not full", async () => {
+  vi.spyOn(fs, "statfs").mockResolvedValue({
+    bsize: 4096,
+    blocks: 0,
+    bfree: 0,
+    bavail: 0,
+  } as never);
+  const files = new NodeFiles();
+  expect(await files.freeBytes(root)).toBeGreaterThan(2 ** 40);
+  expect(await files.totalBytes(root)).toBe(await files.freeBytes(root));
+});
+
 /** Simulates the files of a process that can be killed, which closes its open files. */
 class KillableFiles extends NodeFiles {
   readonly #opened = new Set<File>();
