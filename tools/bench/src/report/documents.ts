@@ -1,7 +1,7 @@
 // `npm run gen` derives the published figures from one results file, so that they cannot disagree.
 // scripts/docs.test.ts fails if a document is out of date.
 
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { markdownTable } from "@sordini/sim/markdown-table";
 import { catalog } from "../catalog.ts";
@@ -19,11 +19,10 @@ const resultsFile = "tools/bench/results.json";
 
 /**
  * Returns the correct content of each file that shows benchmark results, by its path from the
- * repository's `root`. Without a results file, the documents stay as they are. Throws if the
- * results are unfair or lack a headline's row, or if a document lacks its delimiters.
+ * repository's `root`. Throws if the results are missing, are unfair or lack a headline's row, or
+ * if a document lacks its delimiters.
  */
 export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
-  if (!existsSync(join(root, resultsFile))) return new Map();
   const results = readResults(join(root, resultsFile));
   const problem = checkPublishable(results);
   if (problem !== null) throw new Error(`Cannot publish ${resultsFile}: ${problem}`);
