@@ -59,7 +59,7 @@ const cases: Record<string, Partial<History> & { readonly reaches: readonly Boun
     ],
   },
   "one watermark closes very many windows": {
-    reaches: ["heldBytesMax", "entriesPerPage"],
+    reaches: ["heldRecordBytesMax", "entriesPerPage"],
     episodes: [
       episode(50_000, "crash", (index) => ({ key: keyAt(index), advanceMs: 0, delayMs: 0 })),
       episode(10, "rebuild a branch", () => ({ advanceMs: "pause" })),
@@ -174,7 +174,7 @@ class WatchedStore extends MemoryStore {
     const [closed] = [...changes].find(([key, value]) => key[0] === "@" && value === null) ?? [];
     const closedAt = closed?.match(/\d+/)?.[0];
     if (closedAt !== undefined && closedAt === this.#lastClosedAt)
-      this.#reached.add("heldBytesMax");
+      this.#reached.add("heldRecordBytesMax");
     this.#lastClosedAt = closedAt ?? this.#lastClosedAt;
     return super.apply(changes, nextOffset);
   }

@@ -6,7 +6,7 @@ export const reachedBounds = [
   "defaultScanLimit",
   "entriesPerPage",
   "followedSinksMax",
-  "heldBytesMax",
+  "heldRecordBytesMax",
   "leadMin",
   "periodVersionsMin",
   "pinsMax",
