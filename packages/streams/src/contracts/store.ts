@@ -55,7 +55,7 @@ export interface OpenHints {
 export interface StoreCopy extends CommittedStore {
   /** The stamp of the last write, or null if the copy is new. */
   readonly stamp: CopyStamp | null;
-  /** Returns false only if the copy lacks the key. It never reads the disk. */
+  /** Returns false if the key is certainly absent, and true if it may exist. It reads no disk. */
   mayHave(key: string): boolean;
   /**
    * Writes the changes and the stamp atomically. Until it resolves, a read may return a key's old

@@ -33,7 +33,7 @@ export class KeyFilter {
     return this.#misses >= this.#missesPerRebuild;
   }
 
-  /** Returns false only if the copy lacks the key. */
+  /** Returns false if the key is certainly not in the local store, and true if it may be. */
   mayHave(key: string): boolean {
     return this.#filter === null || this.#filter.mayHave(key);
   }

@@ -6,7 +6,7 @@ import type { Need } from "./needs.ts";
 
 /** The options that affect the figures. They are stored with the results. */
 export interface Settings {
-  /** The measured time of each side in one round, over all of its samples. */
+  /** How long each compared system is measured in one round. Its samples divide this time. */
   readonly seconds: number;
   /** The number of figures that each side gets in one round. */
   readonly samples: number;
@@ -28,7 +28,7 @@ export type Figures = Readonly<Record<string, number>>;
  */
 export type Samples = Readonly<Record<string, readonly Figures[]>>;
 
-/** The name of this checkout among the sides. */
+/** A side is one of the systems or programs that a row compares. This one is this checkout. */
 export const ownSide = "Sordini";
 
 /** A figure that the report shows. */

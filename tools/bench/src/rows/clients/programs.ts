@@ -28,5 +28,5 @@ export const tunable: Readonly<Record<ClientName, readonly Workload[]>> = {
   platformatic: ["consume", "handlers"],
 };
 
-/** The end of the name of a tuned program's side. */
+/** Added to a client's name if it runs with tuned settings, as in "kafkajs, tuned". */
 export const tunedSuffix = ", tuned";
