@@ -36,7 +36,6 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Logging and tracing": "sdk/observability",
       "With Apache Kafka": "sdk/kafka",
       "MSK and hosted services": "sdk/hosted",
-      "Move replicas from code": "sdk/moving-replicas",
       Toolchains: "start/toolchains",
     },
     Queues: {
