@@ -71,8 +71,8 @@ function partitionPrefix(error: unknown): string {
 export function messageOf(error: unknown): string {
   if (error instanceof UserError || error instanceof SchemaError) return error.message;
   if (!(error instanceof Error)) return `unexpected: ${String(error)}`;
-  // The name is compared, because importing the class would load the decoder for every command.
-  if (error.name === "TextError") return error.message;
+  // The names are compared, because importing the classes would load their code for every command.
+  if (error.name === "TextError" || error.name === "MirrorError") return error.message;
   if (isSdkError(error)) return withCliAdvice(withHint(error));
   if (isSystemError(error)) return systemReason(error);
   return `unexpected: ${error.message} (this is a bug; --debug prints the stack trace)`;

@@ -3,6 +3,7 @@ import { SchemaError } from "@sordini/schemas/format";
 import { CommanderError } from "commander";
 import { describe, expect, test } from "vitest";
 import { Exit, explain, oneLine, UserError } from "../src/errors.ts";
+import { MirrorError } from "../src/mirror/errors.ts";
 
 function explained(error: unknown) {
   return explain(error, { debug: false });
@@ -18,6 +19,14 @@ describe("explain", () => {
 
   test("data that does not match its schema is not reported as a bug", () => {
     expect(explained(new SchemaError("no such field")).text).toBe("sordini: no such field");
+  });
+
+  test("each of the mirror's problems is printed on a line of its own", () => {
+    const problems = [new MirrorError("a: It is behind."), new MirrorError("b: It is blocked.")];
+    expect(explained(new AggregateError(problems))).toEqual({
+      exitCode: 1,
+      text: "sordini: a: It is behind.\nsordini: b: It is blocked.",
+    });
   });
 
   test("an SDK error gets a hint if one exists for its code", () => {

@@ -4,14 +4,15 @@ import { portableMetadataOf } from "@sordini/model";
 import { appsAmong } from "@sordini/model/internal-topics";
 import { schemasTopic } from "@sordini/model/schemas";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { Exit, exitCodes, UserError } from "../errors.ts";
+import { Exit, exitCodes } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { assessReturn, describeRanges, type ReturningGroup } from "./assess.ts";
 import { checkScheduled, checkTopics, queueNote, readBoth, stillMs } from "./checks.ts";
+import { asMirrorError, MirrorError, refuseIfAny } from "./errors.ts";
 import { denialsAmong, type Group, offsetOf, readGroups } from "./groups.ts";
 import type { Invocation, PlanOptions } from "./invocation.ts";
 import { PartitionReturn } from "./partition-return.ts";
-import { asUserError, type Clusters, nameOf, offsetIn, type Offsets, refuseIfAny } from "./side.ts";
+import { type Clusters, nameOf, offsetIn, type Offsets } from "./side.ts";
 import {
   cutOf,
   describeManualCopy,
@@ -128,7 +129,7 @@ async function findPromoted(clusters: Clusters, pattern: RegExp): Promise<Pair[]
   }
   refuseIfAny(problems);
   if (promoted.length > 0) return promoted;
-  throw new UserError(`No topic on ${clusters.target.name} matches --topics.`);
+  throw new MirrorError(`No topic on ${clusters.target.name} matches --topics.`);
 }
 
 async function makePlan(invocation: Invocation, clusters: Clusters, pairs: Pair[]): Promise<Plan> {
@@ -275,7 +276,7 @@ async function printPlan(invocation: Invocation, clusters: Clusters, plan: Plan)
 function refuseEarlyGroups({ groups }: Plan, originals: ReadonlyMap<string, Group>): void {
   const early = groups.filter((it) => assessReturn(it, originals.get(it.group)).state === "early");
   if (early.length === 0) return;
-  throw new UserError(
+  throw new MirrorError(
     "These groups have members on the source, which would repeat what they handled on Sordini: " +
       `${early.map(({ group }) => group).join(", ")}. Stop those members. Nothing was written.`,
   );
@@ -304,7 +305,9 @@ async function moveGroups(invocation: Invocation, clusters: Clusters, plan: Plan
       await clusters.source
         .call((calls) => calls.writeOffsets(copy, offsets))
         .catch((error: unknown) => {
-          throw new UserError(`Cannot move group "${copy.group}". ${asUserError(error).message}`);
+          throw new MirrorError(
+            `Cannot move group "${copy.group}". ${asMirrorError(error).message}`,
+          );
         });
       movedCount += 1;
     }
@@ -318,7 +321,7 @@ async function moveGroups(invocation: Invocation, clusters: Clusters, plan: Plan
 async function collectProblems<T>(items: readonly T[], action: (item: T) => Promise<void>) {
   const problems: string[] = [];
   await eachConcurrently(items, (item) =>
-    action(item).catch((error: unknown) => problems.push(asUserError(error).message)),
+    action(item).catch((error: unknown) => problems.push(asMirrorError(error).message)),
   );
   return problems.sort();
 }

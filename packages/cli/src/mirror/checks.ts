@@ -1,7 +1,7 @@
 // Gathers the facts for `assess.ts` from both clusters.
 
+import { SordiniError } from "@sordini/client";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { isSdkError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { assessGroup, assessTopic, type PartitionFacts, type Returned } from "./assess.ts";
 import { Comparison } from "./comparison.ts";
@@ -144,7 +144,9 @@ async function checkGroupsIn(clusters: Clusters, pairs: readonly Pair[], only?: 
 export async function checkScheduled(side: Side, pairs: readonly Pair[]): Promise<string[]> {
   const counts = await side.call((calls) => calls.countScheduled(pairs.map(({ name }) => name)));
   return [...counts].flatMap(([name, count]) => {
-    if (isSdkError(count)) return `${name} may have delayed jobs. ${side.explain(count).message}`;
+    if (count instanceof SordiniError) {
+      return `${name} may have delayed jobs. ${side.explain(count).message}`;
+    }
     if (count === 0) return [];
     const jobs = counted(count, "delayed job or schedule", "delayed jobs or schedules");
     return `${name} has ${jobs}, which will stay behind on ${side.name}.`;

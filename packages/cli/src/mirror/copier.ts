@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { chunkBytesMax } from "@sordini/base";
-import type { SordiniError } from "@sordini/client";
+import { SordiniError } from "@sordini/client";
 import type { FetchedBatches } from "@sordini/client/internal";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { isSdkError, UserError } from "../errors.ts";
+import { asMirrorError, MirrorError } from "./errors.ts";
 import { type Append, PartitionCopy } from "./partition-copy.ts";
 import { retryMs } from "./read.ts";
-import { asUserError, type Clusters, codeOf, nameOf, offsetIn, type Offsets } from "./side.ts";
+import { type Clusters, codeOf, nameOf, offsetIn, type Offsets } from "./side.ts";
 import { DivergedError, type Pair, partitionsOf } from "./survey.ts";
 
 /** The size of one fetch from each of the source's brokers, in total. */
@@ -34,7 +34,7 @@ interface Task {
   knowsEnd: boolean;
   servedAtMs: number;
   retryAtMs: number;
-  failure: { readonly error: UserError; readonly sinceMs: number } | null;
+  failure: { readonly error: MirrorError; readonly sinceMs: number } | null;
 }
 
 /**
@@ -75,8 +75,8 @@ export class Copier {
   }
 
   /** An error of each topic that is not being copied in full at the moment. */
-  get failures(): ReadonlyMap<string, UserError> {
-    const failures = new Map<string, UserError>();
+  get failures(): ReadonlyMap<string, MirrorError> {
+    const failures = new Map<string, MirrorError>();
     for (const { partition, failure } of this.#tasks.values()) {
       if (failure !== null) failures.set(partition.copy.topic, failure.error);
     }
@@ -118,7 +118,7 @@ export class Copier {
         const { original } = task.partition;
         const leader = source.calls.leaderOf(original);
         if (leader === undefined) {
-          this.#fail(task, new UserError(`On ${source.name}: ${nameOf(original)} has no leader`));
+          this.#fail(task, new MirrorError(`On ${source.name}: ${nameOf(original)} has no leader`));
         } else if (!this.#loops.has(leader)) this.#copyFrom(leader).catch(this.#crash.reject);
       }
     }
@@ -164,7 +164,7 @@ export class Copier {
         if (append === null) task.failure = null;
         else appends.set(task, append);
       } catch (error) {
-        this.#fail(task, asUserError(error));
+        this.#fail(task, asMirrorError(error));
       }
     });
     this.fetchedBytes += bytes;
@@ -189,7 +189,7 @@ export class Copier {
         partition.followStart(offsetIn(starts, partition.original));
     } catch (error) {
       // The next fetch reports the start too.
-      warn(asUserError(error).message, codeOf(error));
+      warn(asMirrorError(error).message, codeOf(error));
     }
   }
 
@@ -217,18 +217,18 @@ export class Copier {
     this.#appendingBytes -= bytes;
     for (const [index, result] of results.entries()) {
       const [task] = appends[index] as readonly [Task, Append];
-      if (isSdkError(result)) this.#fail(task, target.explain(result));
+      if (result instanceof SordiniError) this.#fail(task, target.explain(result));
       else {
         // An empty append can succeed while those with records keep failing.
         if (task.knowsEnd) task.failure = null;
         task.partition.onAppended(result);
       }
-      task.knowsEnd = !isSdkError(result);
+      task.knowsEnd = !(result instanceof SordiniError);
       task.isBusy = false;
     }
   }
 
-  #fail(task: Task, error: UserError): void {
+  #fail(task: Task, error: MirrorError): void {
     const { topic, topicId } = task.partition.copy;
     const nowMs = performance.now();
     const sinceMs = task.failure?.sinceMs ?? nowMs;
@@ -250,7 +250,8 @@ function taskOf(partition: PartitionCopy): Task {
 }
 
 function bytesOf(result: FetchedBatches | SordiniError): number {
-  return isSdkError(result) ? 0 : result.batches.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  if (result instanceof SordiniError) return 0;
+  return result.batches.reduce((sum, { bytes }) => sum + bytes.length, 0);
 }
 
 function isReady({ isBusy, retryAtMs }: Task): boolean {

@@ -2,15 +2,8 @@ import type { GroupOffset, TopicPartition } from "@sordini/client";
 import type { ListedGroup } from "@sordini/client/internal";
 import { portableMetadataOf } from "@sordini/model";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import {
-  asUserError,
-  type Clusters,
-  codeOf,
-  nameOf,
-  offsetIn,
-  type Offsets,
-  type Role,
-} from "./side.ts";
+import { asMirrorError } from "./errors.ts";
+import { type Clusters, codeOf, nameOf, offsetIn, type Offsets, type Role } from "./side.ts";
 
 /** A consumer group or a queue on one cluster. */
 export interface Group extends ListedGroup {
@@ -94,7 +87,7 @@ export async function copyGroups(
       } else unrelated.set(listed.group, listed.hasMembers);
     } catch (error) {
       if (scope.isPolling && codeOf(error) === "NON_EMPTY_GROUP") return;
-      problems.push(`Cannot copy group "${listed.group}". ${asUserError(error).message}`);
+      problems.push(`Cannot copy group "${listed.group}". ${asMirrorError(error).message}`);
     }
   });
   return problems;
@@ -141,7 +134,7 @@ async function readGroup(
     .catch((error: unknown) => {
       // A login with Describe on the cluster is also shown the groups of other teams.
       if (codeOf(error) !== "GROUP_AUTHORIZATION_FAILED") throw error;
-      denial = `Group "${listed.group}" is left out. ${asUserError(error).message}`;
+      denial = `Group "${listed.group}" is left out. ${asMirrorError(error).message}`;
       return [];
     });
   const { selected = [], other = [] } = Object.groupBy(all, (each) =>

@@ -13,6 +13,7 @@ import { ProgressLine } from "../output/progress-line.ts";
 import { type Column, formatTable } from "../output/table.ts";
 import { waitLogger } from "../output/waiting.ts";
 import { withCliAdvice } from "../security/advice.ts";
+import { MirrorError } from "./errors.ts";
 import { type Clusters, type Role, Side } from "./side.ts";
 import { problemsOf, type TopicProblem } from "./survey.ts";
 
@@ -93,7 +94,12 @@ export class Invocation implements AsyncDisposable {
   async print(lines: readonly string[]): Promise<void> {
     if (lines.length === 0) return;
     this.progress.clear();
-    await write(this.context.stdout, lines.map((line) => `${oneLine(line)}\n`).join(""));
+    try {
+      await write(this.context.stdout, lines.map((line) => `${oneLine(line)}\n`).join(""));
+    } catch (error) {
+      // `run` keeps copying after a MirrorError, as it should when its log's disk is full.
+      throw error instanceof UserError ? new MirrorError(error.message, { cause: error }) : error;
+    }
   }
 
   /** Prints a table and an empty line, unless there are no items. */

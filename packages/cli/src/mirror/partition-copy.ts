@@ -1,11 +1,11 @@
 import { joinBytes } from "@sordini/base";
-import type { SordiniError } from "@sordini/client";
+import { SordiniError } from "@sordini/client";
 import type { FetchedBatches, PartitionWithId } from "@sordini/client/internal";
 import { type RestoredRecords, restoredOffsetsMax } from "@sordini/model";
 import { fillersOf, plainBatchOf } from "@sordini/object-storage/restore";
 import { nextOffsetAt } from "@sordini/records";
-import { isSdkError, UserError } from "../errors.ts";
 import { Comparison } from "./comparison.ts";
+import { MirrorError } from "./errors.ts";
 import { checkIntact, codecs } from "./read.ts";
 import { type Clusters, nameOf } from "./side.ts";
 import { hasAppEntries, prepareRewrite, type Rewrite } from "./streams.ts";
@@ -52,9 +52,9 @@ export class PartitionCopy {
     return Math.max(0, this.sourceEnd - this.fetchOffset);
   }
 
-  /** Returns what to append after a fetch at `fetchOffset`, if anything. Throws a UserError. */
+  /** Returns what to append after a fetch at `fetchOffset`, if anything. Throws a MirrorError. */
   async prepare(fetched: FetchedBatches | SordiniError): Promise<Append | null> {
-    if (isSdkError(fetched)) {
+    if (fetched instanceof SordiniError) {
       this.#checkedEpoch = null;
       if (fetched.code !== "OFFSET_OUT_OF_RANGE") throw this.#clusters.source.explain(fetched);
       await this.#skipDeleted();
@@ -150,6 +150,6 @@ export class PartitionCopy {
     if (this.fetchOffset > fetchOffset) return;
     const end = await this.#clusters.source.offset(original, "end");
     if (end < fetchOffset) throw new DivergedError(original, fetchOffset);
-    throw new UserError(`The source cannot read offset ${fetchOffset} of ${nameOf(original)}.`);
+    throw new MirrorError(`The source cannot read offset ${fetchOffset} of ${nameOf(original)}.`);
   }
 }

@@ -5,6 +5,7 @@
 import { hash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { chunkBytesMax, recordBatchBytesMax } from "@sordini/base";
+import { SordiniError } from "@sordini/client";
 import type { PartitionWithId } from "@sordini/client/internal";
 import { contentOf } from "@sordini/object-storage/restore";
 import {
@@ -14,8 +15,8 @@ import {
   isCompacted,
   type RecordView,
 } from "@sordini/records";
-import { isSdkError, UserError } from "../errors.ts";
 import type { Returned } from "./assess.ts";
+import { MirrorError } from "./errors.ts";
 import {
   codecs,
   hasSameContent,
@@ -48,7 +49,7 @@ interface Chunk {
 const recordOverheadBytes = 32;
 
 /** A partition cannot return exactly. `returned` says what is known about its records. */
-class Refusal extends UserError {
+class Refusal extends MirrorError {
   returned: Returned = "no";
 }
 
@@ -108,7 +109,7 @@ export class PartitionReturn {
 
   /**
    * Reads everything after the cut on both sides, and returns the source's offset for each of the
-   * given ones. Throws a UserError unless one of the two logs continues the other.
+   * given ones. Throws a MirrorError unless one of the two logs continues the other.
    */
   async plan(offsets: readonly number[]): Promise<Map<number, number>> {
     const cut = this.#next.offset;
@@ -175,7 +176,7 @@ export class PartitionReturn {
     for (const deadlineMs = performance.now() + 2 * stallMsMax; ; await sleep(retryMs)) {
       const stored = await this.#readSourceEnd();
       if (stored < this.#next.sourceOffset) {
-        throw new UserError(`The source has lost the end of ${nameOf(this.original)} just now.`);
+        throw new MirrorError(`The source has lost the end of ${nameOf(this.original)} just now.`);
       }
       await this.#compare(chunk, stored);
       if (stored >= end) return;
@@ -185,7 +186,7 @@ export class PartitionReturn {
         this.matched = this.#advance(chunk, end);
         return;
       }
-      if (!isSdkError(result)) {
+      if (!(result instanceof SordiniError)) {
         const [first, last] = [chunk.records.at(stored - end), chunk.records.at(-1)];
         throw this.#refusal(
           `has another producer on the source. Sordini's offsets ${first?.offset} to ` +
@@ -307,20 +308,20 @@ export class PartitionReturn {
     );
   }
 
-  #removedRecord(): UserError {
+  #removedRecord(): MirrorError {
     return this.#refusal(
       "has lost new records on Sordini to deletion, retention or compaction",
       "unknown",
     );
   }
 
-  #foreignRecord(offset: number): UserError {
+  #foreignRecord(offset: number): MirrorError {
     return this.#refusal(
       `was written on the source after the promotion, and offset ${offset} there is not Sordini's`,
     );
   }
 
-  #refusal(reason: string, returned: Returned = "no"): UserError {
+  #refusal(reason: string, returned: Returned = "no"): MirrorError {
     this.isRefused = true;
     return Object.assign(new Refusal(`${nameOf(this.original)} ${reason}.`), { returned });
   }

@@ -2,22 +2,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { inLongTime } from "@sordini/base/amounts";
 import { formatMirrorMark, restorePendingKey, restoreSourceKey } from "@sordini/model";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { UserError } from "../errors.ts";
 import { counted, inBytes } from "../output/amounts.ts";
 import { checkGroups, checkScheduled, checkTopics, queueNote, stillMs } from "./checks.ts";
 import { Copier } from "./copier.ts";
+import { MirrorError, refuseIfAny } from "./errors.ts";
 import { copyGroups } from "./groups.ts";
 import type { Invocation, PlanOptions } from "./invocation.ts";
 import { stallMsMax } from "./read.ts";
-import {
-  type Clusters,
-  nameOf,
-  offsetIn,
-  type Offsets,
-  refuseIfAny,
-  type Side,
-  SideError,
-} from "./side.ts";
+import { type Clusters, nameOf, offsetIn, type Offsets, type Side, SideError } from "./side.ts";
 import {
   describeTopics,
   DivergedError,
@@ -68,7 +60,7 @@ export async function promote(
   const planned = new Map(copies.map(({ topicId, partitions }) => [topicId, partitions]));
   const isPlanned = ({ copy, original }: Pair) => planned.get(copy.topicId) === original.partitions;
   if (current.length !== planned.size || !current.every(isPlanned)) {
-    throw new UserError("The topics have changed since the plan. Run the command again.");
+    throw new MirrorError("The topics have changed since the plan. Run the command again.");
   }
   refuseIfAny(await copyGroups(clusters, { ends }));
   await checkStill(clusters, current, ends);
@@ -91,14 +83,14 @@ export async function forcePromote(
   refuseIfAny(problemsOf(topics));
   const copies = topics.filter(({ isMirror }) => isMirror);
   if (!topics.some(({ mark }) => mark !== null)) {
-    throw new UserError(`No mirror on ${target.name} matches --topics.`);
+    throw new MirrorError(`No mirror on ${target.name} matches --topics.`);
   }
   for (const { name, mark } of topics.filter(({ isMirror }) => !isMirror)) {
     await invocation.print([`${name} is ${mark ? "already promoted" : "not a mirror"}.`]);
   }
   if (copies.length === 0) return;
   if (options.from !== undefined && new Set(copies.map(({ mark }) => mark?.clusterId)).size > 1) {
-    throw new UserError(
+    throw new MirrorError(
       "These mirrors have several sources. --force selects them only by --topics.",
     );
   }
@@ -139,14 +131,16 @@ async function copyRest(invocation: Invocation, clusters: Clusters, mirrors: rea
     const isStalled = performance.now() - last.atMs > stallMsMax;
     const failures = [...copier.failures].filter(([, error]) => isStalled || isLasting(error));
     refuseIfAny(failures.map(([name, error]) => `${name}: ${error.message}`));
-    if (isStalled) throw new UserError("The copy makes no progress. Check both clusters' health.");
+    if (isStalled) {
+      throw new MirrorError("The copy makes no progress. Check both clusters' health.");
+    }
     invocation.progress.update(() => `copying the rest, lag ${copier.lag}`);
     return left === 0;
   });
   return ends;
 }
 
-function isLasting(error: UserError): boolean {
+function isLasting(error: MirrorError): boolean {
   return error instanceof DivergedError || (error instanceof SideError && !error.cause.retriable);
 }
 

@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { chunkBytesMax, recordBatchBytesMax } from "@sordini/base";
+import { SordiniError } from "@sordini/client";
 import type { FetchedBatch, PartitionWithId } from "@sordini/client/internal";
 import { nodeCompression as compression } from "@sordini/compression";
 import { systemCrc32c as crc32c } from "@sordini/compression/crc";
 import { isBatchIntact, iterateRecords, recordBytesOf, type RecordView } from "@sordini/records";
-import { isSdkError, UserError } from "../errors.ts";
+import { MirrorError } from "./errors.ts";
 import { nameOf, type Side } from "./side.ts";
 
 export const codecs = { compression, crc32c };
@@ -21,7 +22,7 @@ export interface Range extends PartitionWithId {
 
 /**
  * Yields the batches that overlap a range, and skips those that retention has deleted. Throws a
- * UserError if the range cannot be read.
+ * MirrorError if the range cannot be read.
  */
 export async function* readBatches(side: Side, range: Range): AsyncGenerator<FetchedBatch, void> {
   // Reading the last record of every partition must stay cheap.
@@ -32,7 +33,7 @@ export async function* readBatches(side: Side, range: Range): AsyncGenerator<Fet
   while (offset < range.to) {
     const before = offset;
     const [result] = await side.call((calls) => calls.fetch([{ ...range, offset }], limits));
-    if (!isSdkError(result)) {
+    if (!(result instanceof SordiniError)) {
       for (const batch of result?.batches ?? []) {
         if (batch.header.baseOffset >= range.to) return;
         checkIntact(side, range, batch);
@@ -44,8 +45,10 @@ export async function* readBatches(side: Side, range: Range): AsyncGenerator<Fet
     } else if (!result.retriable) throw side.explain(result);
     if (offset > before) progressMs = performance.now();
     else if (performance.now() - progressMs < stallMsMax) await sleep(retryMs);
-    else if (isSdkError(result)) throw side.explain(result);
-    else throw new UserError(`On ${side.name}: ${nameOf(range)} has no batch at offset ${offset}`);
+    else if (result instanceof SordiniError) throw side.explain(result);
+    else {
+      throw new MirrorError(`On ${side.name}: ${nameOf(range)} has no batch at offset ${offset}`);
+    }
   }
 }
 
@@ -62,7 +65,7 @@ export async function* readRecords(
   return undefined;
 }
 
-/** Yields the committed records of a batch. Throws a UserError if they cannot be parsed. */
+/** Yields the committed records of a batch. Throws a MirrorError if they cannot be parsed. */
 export function* recordsOf({ header, bytes, isVisible }: FetchedBatch): Generator<RecordView> {
   if (!isVisible) return;
   const options = { compression, bytesMax: recordBatchBytesMax };
@@ -70,14 +73,14 @@ export function* recordsOf({ header, bytes, isVisible }: FetchedBatch): Generato
     yield* iterateRecords(recordBytesOf(bytes, { header, position: 0 }, options), header);
   } catch (cause) {
     const message = `Cannot parse the batch at offset ${header.baseOffset}: ${String(cause)}`;
-    throw new UserError(message, { cause });
+    throw new MirrorError(message, { cause });
   }
 }
 
-/** Throws a UserError for a wrong CRC, which the copy's new CRC would otherwise hide. */
+/** Throws a MirrorError for a wrong CRC, which the copy's new CRC would otherwise hide. */
 export function checkIntact(side: Side, partition: PartitionWithId, batch: FetchedBatch): void {
   if (isBatchIntact(batch.bytes, 0, crc32c)) return;
-  throw new UserError(
+  throw new MirrorError(
     `On ${side.name}: the batch at offset ${batch.header.baseOffset} of ${nameOf(partition)} has ` +
       "a wrong CRC. Make another replica its leader.",
   );

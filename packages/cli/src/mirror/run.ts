@@ -1,21 +1,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { schemasTopic } from "@sordini/model/schemas";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { UserError } from "../errors.ts";
 import { counted, inBytes } from "../output/amounts.ts";
 import { interruptible } from "../waiting/signals.ts";
 import { checkTopics } from "./checks.ts";
 import { Copier } from "./copier.ts";
+import { asMirrorError, MirrorError, refuseIfAny } from "./errors.ts";
 import { copyGroups } from "./groups.ts";
 import type { Invocation } from "./invocation.ts";
-import {
-  asUserError,
-  type Clusters,
-  codeOf,
-  type Offsets,
-  refuseIfAny,
-  SideError,
-} from "./side.ts";
+import { type Clusters, codeOf, type Offsets, SideError } from "./side.ts";
 import { describeTopics, problemsOf, survey, surveySome } from "./survey.ts";
 import { createMirror, updateMirror } from "./topics.ts";
 
@@ -63,7 +56,7 @@ async function checkSchemas({ source, target, warn }: Clusters, topics: RegExp) 
   // Under '.*', a source without that topic is normal, and its schemas may have been imported.
   if (original === undefined && !topics.source.includes(schemasTopic)) return;
   if (copy !== undefined) {
-    throw new UserError(
+    throw new MirrorError(
       copy.problem ??
         `Sordini has another ${schemasTopic} than the source, so schema ids could get two ` +
           "meanings. Nothing was copied. Use a cluster without schemas, or leave the topic out.",
@@ -119,7 +112,7 @@ class RunningMirror {
         const isRefusal = error instanceof AggregateError;
         // A client whose cluster has been replaced never recovers.
         if (isRefusal || codeOf(error) === "INCONSISTENT_CLUSTER_ID") throw error;
-        warn(`Cannot update the topics and groups. ${asUserError(error).message}`, codeOf(error));
+        warn(`Cannot update the topics and groups. ${asMirrorError(error).message}`, codeOf(error));
       }
     }
   }
@@ -129,12 +122,12 @@ class RunningMirror {
     const { topics, since: sinceMs } = this.#options;
     const before = await survey(clusters, topics);
     const creation = { clusterId: before.clusterId, sinceMs };
-    const errors = new Map<string, UserError>();
+    const errors = new Map<string, MirrorError>();
     await eachConcurrently([...before.missing, ...before.mirrors], (each) =>
       ("copy" in each
         ? updateMirror(clusters, each)
         : createMirror(clusters, each, creation)
-      ).catch((error: unknown) => errors.set(each.name, asUserError(error))),
+      ).catch((error: unknown) => errors.set(each.name, asMirrorError(error))),
     );
     const found = before.missing.length === 0 ? before : await survey(clusters, topics);
     const { mirrors, promoted, missing, stopped } = found;

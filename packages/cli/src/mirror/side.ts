@@ -1,8 +1,8 @@
 import type { CliFlags } from "@sordini/base/commands";
-import type { ClientApi, SordiniError, TopicPartition } from "@sordini/client";
+import { type ClientApi, SordiniError, type TopicPartition } from "@sordini/client";
 import { type ClusterClient, type MirrorCalls, mirrorCallsOf } from "@sordini/client/internal";
-import { isSdkError, UserError } from "../errors.ts";
 import { withCliAdvice } from "../security/advice.ts";
+import { MirrorError } from "./errors.ts";
 
 /** The two clusters. `source` is the original one, even when `back` writes to it. */
 export interface Clusters {
@@ -19,7 +19,7 @@ export interface Clusters {
 export type Role = "source" | "target";
 
 /** An error of the SDK, in words that name the cluster and the fix. */
-export class SideError extends UserError {
+export class SideError extends MirrorError {
   override readonly cause: SordiniError;
 
   constructor(message: string, cause: SordiniError) {
@@ -70,7 +70,7 @@ export class Side {
     try {
       return await send(this.calls);
     } catch (error) {
-      throw isSdkError(error) ? this.explain(error) : error;
+      throw error instanceof SordiniError ? this.explain(error) : error;
     }
   }
 
@@ -108,15 +108,4 @@ export function offsetIn(offsets: Offsets, partition: TopicPartition): number {
 /** Returns the name of the SDK's error behind a SideError. */
 export function codeOf(error: unknown): string | undefined {
   return error instanceof SideError ? error.cause.code : undefined;
-}
-
-/** Returns an error that is meant for the user, and throws any other, which is a bug. */
-export function asUserError(error: unknown): UserError {
-  if (error instanceof UserError) return error;
-  throw error;
-}
-
-/** Throws an error that prints each problem on a line of its own, unless there is none. */
-export function refuseIfAny(problems: readonly string[]): void {
-  if (problems.length > 0) throw new AggregateError(problems.map((text) => new UserError(text)));
 }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { UserError } from "../errors.ts";
 import { findBehind } from "./assess.ts";
 import { checkGroups, checkTopics } from "./checks.ts";
+import { MirrorError } from "./errors.ts";
 import { type GroupScope, readersAmong, readGroups, unrelatedPerPoll } from "./groups.ts";
 import type { CheckOptions, Invocation } from "./invocation.ts";
 import { type Clusters, offsetIn } from "./side.ts";
@@ -52,7 +52,7 @@ async function surveyGroup(clusters: Clusters, only: string) {
   const group = (await readGroups(clusters, "source", { ends: new Map(), only })).get(only);
   if (group === undefined || group.otherTopics.length === 0) {
     const text = `The source has no offsets of group "${only}". Check its name and its ACLs.`;
-    throw new UserError(group?.denial ?? text);
+    throw new MirrorError(group?.denial ?? text);
   }
   return surveyOthers(clusters, [group]);
 }

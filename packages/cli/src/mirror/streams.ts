@@ -3,7 +3,7 @@
 import type { FetchedBatch } from "@sordini/client/internal";
 import { metadataTopicOf } from "@sordini/model";
 import { isAppHeaderBatch, withNewTopicIds } from "@sordini/object-storage/restore";
-import { UserError } from "../errors.ts";
+import { MirrorError } from "./errors.ts";
 import { codecs, readBatches } from "./read.ts";
 import type { Clusters, Side } from "./side.ts";
 import { describeTopics, partitionOf, type Topic } from "./survey.ts";
@@ -27,7 +27,7 @@ export async function findNewIds(target: Side): Promise<Map<string, string>> {
 }
 
 /**
- * Prepares the rewriting of entries that have already been fetched. The result throws a UserError
+ * Prepares the rewriting of entries that have already been fetched. The result throws a MirrorError
  * for an entry that names a topic without a mirror, since a copied entry cannot be changed later.
  */
 export async function prepareRewrite({ source, target, warn }: Clusters): Promise<Rewrite> {
@@ -44,6 +44,6 @@ export async function prepareRewrite({ source, target, warn }: Clusters): Promis
     const rewritten = withNewTopicIds(codecs, batch, { newIds, onUnparsed, onEntry });
     if (needed.size === 0) return rewritten;
     const names = [...needed].join(", ");
-    throw new UserError(`Its Streams app also needs ${names}. Add that to --topics.`);
+    throw new MirrorError(`Its Streams app also needs ${names}. Add that to --topics.`);
   };
 }

@@ -1,7 +1,7 @@
 // Every command starts by pairing the topics of both clusters. The marks are the only state.
 
 import { cli, pipe } from "@sordini/base/commands";
-import type { TopicListing, TopicPartition } from "@sordini/client";
+import { SordiniError, type TopicListing, type TopicPartition } from "@sordini/client";
 import type { PartitionWithId } from "@sordini/client/internal";
 import {
   type MirrorMark,
@@ -10,7 +10,7 @@ import {
   restoreSourceKey,
 } from "@sordini/model";
 import { schemasTopic } from "@sordini/model/schemas";
-import { isSdkError, UserError } from "../errors.ts";
+import { MirrorError } from "./errors.ts";
 import type { Group } from "./groups.ts";
 import { type Clusters, nameOf, type Side } from "./side.ts";
 
@@ -50,7 +50,7 @@ export const freshCopyAdvice =
   "delete the topic on Sordini, which also deletes the offsets of groups that have moved.";
 
 /** The source's log no longer continues the copy, so waiting cannot help. */
-export class DivergedError extends UserError {
+export class DivergedError extends MirrorError {
   constructor(partition: TopicPartition, end: number) {
     super(
       `The source's log of ${nameOf(partition)} does not continue the copy at offset ${end}. It ` +
@@ -148,7 +148,7 @@ export function surveyOthers(clusters: Clusters, groups: readonly Pick<Group, "o
   return survey(clusters, undefined, new Set(groups.flatMap(({ otherTopics }) => otherTopics)));
 }
 
-/** Like `survey`, but throws a UserError if it finds no topic, and names those it skips. */
+/** Like `survey`, but throws a MirrorError if it finds no topic, and names those it skips. */
 export async function surveySome(clusters: Clusters, pattern?: RegExp): Promise<Survey> {
   const found = await survey(clusters, pattern);
   const { mirrors, promoted, missing, stopped } = found;
@@ -166,7 +166,7 @@ export async function surveySome(clusters: Clusters, pattern?: RegExp): Promise<
   const skipped = [...new Set([...ours, ...theirs])].filter((n) => isSelected(n) && !names.has(n));
   if (skipped.length > 0) warn(`These are not mirrored, and are skipped: ${skipped.join(", ")}.`);
   if (names.size > 0) return found;
-  throw new UserError(
+  throw new MirrorError(
     pattern === undefined
       ? `No topic on ${target.name} is a mirror of ${source.name}. Start \`sordini mirror run\`.`
       : `No topic on ${source.name} matches --topics. The pattern must match a whole name, as ` +
@@ -218,8 +218,9 @@ export async function describeTopics(side: Side, isWanted: (name: string) => boo
   const topics = new Map<string, Topic>();
   for (const listing of listed) {
     const result = described.get(listing.name) ?? {};
-    const problem = isSdkError(result) ? side.explain(result).message : null;
-    const settings = isSdkError(result) ? {} : translate(result);
+    const hasFailed = result instanceof SordiniError;
+    const problem = hasFailed ? side.explain(result).message : null;
+    const settings = hasFailed ? {} : translate(result);
     const mark = parseMirrorMark(settings[restoreSourceKey]);
     const isMirror = mark !== null && settings[restorePendingKey] === "true";
     topics.set(listing.name, { ...listing, settings, problem, mark, isMirror });
