@@ -1,9 +1,9 @@
 // Turns the facts about a topic or a group into its state. It is pure, and the commands share it.
 
 import { cli, type CliFlags, pipe } from "@sordini/base/commands";
+import { counted } from "@sordini/base/counted";
 import type { GroupOffset, TopicPartition } from "@sordini/client";
 import { restoreSourceKey } from "@sordini/model";
-import { counted } from "../output/amounts.ts";
 import { type Group, offsetOf } from "./groups.ts";
 import { nameOf, offsetIn, type Offsets } from "./side.ts";
 import { describeManualCopy, DivergedError } from "./survey.ts";

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { counted } from "@sordini/base/counted";
 import type { GroupOffset } from "@sordini/client";
 import { portableMetadataOf } from "@sordini/model";
 import { appsAmong } from "@sordini/model/internal-topics";
 import { schemasTopic } from "@sordini/model/schemas";
 import { eachConcurrently } from "@sordini/object-storage/restore";
 import { Exit, exitCodes } from "../errors.ts";
-import { counted } from "../output/amounts.ts";
 import { assessReturn, describeRanges, type ReturningGroup } from "./assess.ts";
 import { checkScheduled, checkTopics, queueNote, readBoth, stillMs } from "./checks.ts";
 import { asMirrorError, MirrorError, refuseIfAny } from "./errors.ts";

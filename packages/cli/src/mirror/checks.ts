@@ -1,8 +1,8 @@
 // Gathers the facts for `assess.ts` from both clusters.
 
+import { counted } from "@sordini/base/counted";
 import { SordiniError } from "@sordini/client";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { counted } from "../output/amounts.ts";
 import { assessGroup, assessTopic, type PartitionFacts, type Returned } from "./assess.ts";
 import { Comparison } from "./comparison.ts";
 import {

@@ -79,7 +79,7 @@ export class Invocation implements AsyncDisposable {
     const client = await this.context.connect(bootstrap, settings);
     this.#clients.push(client);
     if (sasl !== undefined || (typeof tls === "object" && tls.cert)) this.logins.add(role);
-    return new Side(client, { role, name });
+    return new Side(client, { role, name, reword: withCliAdvice });
   }
 
   readonly warn = (text: string, key = text): void => {

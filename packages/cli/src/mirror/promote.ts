@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { inLongTime } from "@sordini/base/amounts";
+import { inBytes, inLongTime } from "@sordini/base/amounts";
+import { counted } from "@sordini/base/counted";
 import { formatMirrorMark, restorePendingKey, restoreSourceKey } from "@sordini/model";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { counted, inBytes } from "../output/amounts.ts";
 import { checkGroups, checkScheduled, checkTopics, queueNote, stillMs } from "./checks.ts";
 import { Copier } from "./copier.ts";
 import { MirrorError, refuseIfAny } from "./errors.ts";

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { inBytes } from "@sordini/base/amounts";
+import { counted } from "@sordini/base/counted";
 import { schemasTopic } from "@sordini/model/schemas";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { counted, inBytes } from "../output/amounts.ts";
 import { interruptible } from "../waiting/signals.ts";
 import { checkTopics } from "./checks.ts";
 import { Copier } from "./copier.ts";

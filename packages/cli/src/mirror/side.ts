@@ -1,7 +1,6 @@
 import type { CliFlags } from "@sordini/base/commands";
 import { type ClientApi, SordiniError, type TopicPartition } from "@sordini/client";
 import { type ClusterClient, type MirrorCalls, mirrorCallsOf } from "@sordini/client/internal";
-import { withCliAdvice } from "../security/advice.ts";
 import { MirrorError } from "./errors.ts";
 
 /** The two clusters. `source` is the original one, even when `back` writes to it. */
@@ -52,17 +51,26 @@ const advice: Readonly<Record<Role, Readonly<Record<string, string>>>> = {
   },
 };
 
+export interface SideOptions {
+  readonly role: Role;
+  /** For example "the source (kafka:9092)". */
+  readonly name: string;
+  /** Rewrites a message of the SDK so that its advice names the options that the user has. */
+  readonly reword: (message: string) => string;
+}
+
 /** One of the two clusters. */
 export class Side {
-  /** For example "the source (kafka:9092)". */
   readonly name: string;
   readonly calls: MirrorCalls;
   readonly #role: Role;
+  readonly #reword: SideOptions["reword"];
 
-  constructor(client: ClientApi, { role, name }: { readonly role: Role; readonly name: string }) {
+  constructor(client: ClientApi, { role, name, reword }: SideOptions) {
     this.name = name;
     this.calls = mirrorCallsOf(client as ClusterClient);
     this.#role = role;
+    this.#reword = reword;
   }
 
   /** Runs requests, and turns an error of the SDK into a SideError. */
@@ -76,7 +84,7 @@ export class Side {
 
   explain(error: SordiniError): SideError {
     const fix = advice[this.#role][error.code];
-    const message = `On ${this.name}: ${withCliAdvice(error.message)}`;
+    const message = `On ${this.name}: ${this.#reword(error.message)}`;
     return new SideError(fix === undefined ? message : `${message} (${fix})`, error);
   }
 

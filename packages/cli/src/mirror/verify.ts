@@ -1,5 +1,5 @@
+import { counted } from "@sordini/base/counted";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { counted } from "../output/amounts.ts";
 import { checkTopics } from "./checks.ts";
 import { Comparison } from "./comparison.ts";
 import type { CheckOptions, Invocation } from "./invocation.ts";
