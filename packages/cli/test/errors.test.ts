@@ -3,7 +3,7 @@ import { SchemaError } from "@sordini/schemas/format";
 import { CommanderError } from "commander";
 import { describe, expect, test } from "vitest";
 import { Exit, explain, oneLine, UserError } from "../src/errors.ts";
-import { MirrorError } from "../src/mirror/errors.ts";
+import { MirrorError } from "../src/mirror/index.ts";
 
 function explained(error: unknown) {
   return explain(error, { debug: false });

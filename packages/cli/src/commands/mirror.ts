@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { bootstrapAddresses, duration, pastTime } from "../arguments/parsers.ts";
 import { clusterCommand } from "../command.ts";
 import type { Context } from "../context.ts";
-import type * as Mirror from "../mirror/index.ts";
+import type * as Mirror from "../mirror/actions.ts";
 import { outputOption } from "../output/listing.ts";
 import { byteRate } from "../configs/quotas.ts";
 
@@ -99,7 +99,7 @@ type Verb = Exclude<keyof typeof Mirror, "Invocation">;
 
 /** The code loads on first use, so that other commands start without it. */
 async function invoke(context: Context, command: Command, verb: Verb): Promise<void> {
-  const mirror = await import("../mirror/index.ts");
+  const mirror = await import("../mirror/actions.ts");
   await using invocation = new mirror.Invocation(context, command);
   await mirror[verb](invocation, command.opts());
 }

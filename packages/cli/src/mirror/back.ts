@@ -5,12 +5,11 @@ import { portableMetadataOf } from "@sordini/model";
 import { appsAmong } from "@sordini/model/internal-topics";
 import { schemasTopic } from "@sordini/model/schemas";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { Exit, exitCodes } from "../errors.ts";
 import { assessReturn, describeRanges, type ReturningGroup } from "./assess.ts";
 import { checkScheduled, checkTopics, queueNote, readBoth, stillMs } from "./checks.ts";
 import { asMirrorError, MirrorError, refuseIfAny } from "./errors.ts";
 import { denialsAmong, type Group, offsetOf, readGroups } from "./groups.ts";
-import type { Invocation, PlanOptions } from "./invocation.ts";
+import type { Operator, PlanOptions } from "./operator.ts";
 import { PartitionReturn } from "./partition-return.ts";
 import { type Clusters, nameOf, offsetIn, type Offsets } from "./side.ts";
 import {
@@ -35,17 +34,23 @@ interface Plan {
   readonly warnings: readonly string[];
 }
 
+/** `unfinished` means that clients cannot start on the source yet. The output says why. */
+export type BackResult = "planned" | "unfinished" | "finished";
+
 /** Appends what was written since the promotion to the source, and moves the idle groups there. */
 export async function back(
-  invocation: Invocation,
-  options: PlanOptions & { readonly to: string },
-): Promise<void> {
-  const clusters = await invocation.connect(options.to);
-  const plan = await makePlan(invocation, clusters, await findPromoted(clusters, options.topics));
+  operator: Operator,
+  clusters: Clusters,
+  options: PlanOptions,
+): Promise<BackResult> {
+  const plan = await makePlan(operator, clusters, await findPromoted(clusters, options.topics));
   const stillness = sleep(stillMs);
-  await printPlan(invocation, clusters, plan);
-  if (options.dryRun) return invocation.print(["Nothing was written."]);
-  await invocation.confirm(`write to ${clusters.source.name}`, options);
+  await printPlan(operator, clusters, plan);
+  if (options.dryRun) {
+    await operator.print(["Nothing was written."]);
+    return "planned";
+  }
+  await operator.confirm(`write to ${clusters.source.name}`);
   // Kafka 3.9 takes records by the topic's name, and the confirmation may have taken any time.
   await findPromoted(clusters, options.topics);
   refuseEarlyGroups(plan, await readGroups(clusters, "source", plan));
@@ -54,12 +59,12 @@ export async function back(
   const describeProgress = () =>
     `Returned ${total - missingCountOf(plan.returns)} of ${counted(total, "record")}.`;
   const problems = await collectProblems(plan.returns, (each) =>
-    each.write(() => invocation.progress.update(describeProgress)),
+    each.write(() => operator.showProgress(describeProgress)),
   );
-  await invocation.print([describeProgress()]);
+  await operator.print([describeProgress()]);
   const outcome = "No group was moved. Running the command again repeats no record.";
   refuseReturns(plan.returns, problems, outcome);
-  const unfinished = await moveGroups(invocation, clusters, plan);
+  const unfinished = await moveGroups(operator, clusters, plan);
   const partitions = plan.returns.map(({ original }) => original);
   await stillness;
   const ends = await clusters.target.offsets(partitions, "end");
@@ -70,11 +75,12 @@ export async function back(
   if (unfinished.size > 0) {
     steps.push(`Stop these, and run the command again: ${[...unfinished].join("; ")}.`);
   }
-  await invocation.print(steps);
-  if (steps.length > 0) throw new Exit(exitCodes.checkFailed);
-  await invocation.print([
+  await operator.print(steps);
+  if (steps.length > 0) return "unfinished";
+  await operator.print([
     "The source has every record. If nothing else writes here, clients can start there.",
   ]);
+  return "finished";
 }
 
 /** Names the promoted topics outside --topics in which a group still has to return. */
@@ -132,7 +138,7 @@ async function findPromoted(clusters: Clusters, pattern: RegExp): Promise<Pair[]
   throw new MirrorError(`No topic on ${clusters.target.name} matches --topics.`);
 }
 
-async function makePlan(invocation: Invocation, clusters: Clusters, pairs: Pair[]): Promise<Plan> {
+async function makePlan(operator: Operator, clusters: Clusters, pairs: Pair[]): Promise<Plan> {
   const cuts = cutsOf(pairs);
   const ends = new Map([...cuts, ...(await findMirrorEnds(clusters, cuts))]);
   const all = await readGroups(clusters, "target", { ends });
@@ -145,7 +151,7 @@ async function makePlan(invocation: Invocation, clusters: Clusters, pairs: Pair[
     const name = nameOf(each.original);
     const offsets = readers.flatMap((group) => group.offsets.get(name)?.offset ?? []);
     translations.set(name, await each.plan(offsets));
-    invocation.progress.update(() => `Read ${translations.size} of ${returns.length} partitions.`);
+    operator.showProgress(() => `Read ${translations.size} of ${returns.length} partitions.`);
   });
   refuseReturns(returns, problems, "Nothing was written.");
   const groups = readers.map((group) => {
@@ -211,14 +217,15 @@ async function checkSchemas({ target }: Clusters, pairs: readonly Pair[]): Promi
   return [`--topics leaves out ${schemasTopic}, so the source may lack the new records' schemas.`];
 }
 
-async function printPlan(invocation: Invocation, clusters: Clusters, plan: Plan): Promise<void> {
+async function printPlan(operator: Operator, clusters: Clusters, plan: Plan): Promise<void> {
   const topics = [...Map.groupBy(plan.returns, ({ original }) => original.topic)];
-  const isShifted = (each: PartitionReturn) => each.isShifted;
-  await invocation.printTable(topics, [
-    { title: "TOPIC", value: ([name]) => name },
-    { title: "RECORDS-TO-APPEND", value: ([, all]) => missingCountOf(all), align: "right" },
-    { title: "OFFSETS", value: ([, all]) => (all.some(isShifted) ? "shifted" : "same") },
-  ]);
+  await operator.showReturns(
+    topics.map(([name, all]) => ({
+      name,
+      recordCount: missingCountOf(all),
+      isShifted: all.some(({ isShifted }) => isShifted),
+    })),
+  );
   const originals = await readGroups(clusters, "source", plan);
   const rows = plan.groups.map((copy) => {
     const original = originals.get(copy.group);
@@ -236,7 +243,7 @@ async function printPlan(invocation: Invocation, clusters: Clusters, plan: Plan)
     );
     return { name: copy.group, state, advice, isFurther, hasRun };
   });
-  await invocation.printGroups(rows);
+  await operator.showGroups(rows);
   refuseEarlyGroups(plan, originals);
   const warnings = [
     ...plan.warnings,
@@ -270,7 +277,7 @@ async function printPlan(invocation: Invocation, clusters: Clusters, plan: Plan)
     warnings.push(`The Streams app "${app}" needs \`sordini streams reset\` on the source.`);
   }
   if (plan.groups.some(({ isQueue }) => isQueue)) warnings.push(queueNote);
-  await invocation.print(warnings.map((text) => `Warning: ${text}`));
+  await operator.print(warnings.map((text) => `Warning: ${text}`));
 }
 
 function refuseEarlyGroups({ groups }: Plan, originals: ReadonlyMap<string, Group>): void {
@@ -283,7 +290,7 @@ function refuseEarlyGroups({ groups }: Plan, originals: ReadonlyMap<string, Grou
 }
 
 /** Commits what the plan has shown, and returns the groups that need another run. */
-async function moveGroups(invocation: Invocation, clusters: Clusters, plan: Plan) {
+async function moveGroups(operator: Operator, clusters: Clusters, plan: Plan) {
   const { copies, originals } = await readBoth(clusters, plan);
   const planned = new Map(plan.groups.map((each) => [each.group, each]));
   const unfinished = new Set<string>();
@@ -312,7 +319,7 @@ async function moveGroups(invocation: Invocation, clusters: Clusters, plan: Plan
       movedCount += 1;
     }
   });
-  await invocation.print([`Moved ${counted(movedCount, "group")}.`]);
+  await operator.print([`Moved ${counted(movedCount, "group")}.`]);
   refuseIfAny(problems);
   return unfinished;
 }

@@ -1,6 +1,15 @@
 export { back } from "./back.ts";
-export { Invocation } from "./invocation.ts";
+export { MirrorError } from "./errors.ts";
+export type {
+  GroupSummary,
+  Operator,
+  PlannedPromotion,
+  PlannedReturn,
+  PlanOptions,
+} from "./operator.ts";
 export { forcePromote, promote } from "./promote.ts";
-export { run } from "./run.ts";
-export { status } from "./status.ts";
+export { prepareRun, type RunOptions } from "./run.ts";
+export { type Clusters, type Role, Side } from "./side.ts";
+export { status, type StatusOptions } from "./status.ts";
+export { problemsOf, type TopicProblem } from "./survey.ts";
 export { verify } from "./verify.ts";

@@ -13,34 +13,30 @@ import { ProgressLine } from "../output/progress-line.ts";
 import { type Column, formatTable } from "../output/table.ts";
 import { waitLogger } from "../output/waiting.ts";
 import { withCliAdvice } from "../security/advice.ts";
-import { MirrorError } from "./errors.ts";
-import { type Clusters, type Role, Side } from "./side.ts";
-import { problemsOf, type TopicProblem } from "./survey.ts";
+import {
+  type Clusters,
+  type GroupSummary,
+  MirrorError,
+  type Operator,
+  type PlannedPromotion,
+  type PlannedReturn,
+  problemsOf,
+  type Role,
+  Side,
+  type TopicProblem,
+} from "./index.ts";
 
 const repeatWarningMs = 300_000;
-
-/** The options of a command that shows a plan. */
-export interface PlanOptions {
-  readonly topics: RegExp;
-  readonly yes?: boolean;
-  readonly dryRun?: boolean;
-}
-
-/** The options of `status` and `verify`. */
-export interface CheckOptions {
-  readonly from: string;
-  readonly topics?: RegExp;
-  readonly output: OutputFormat;
-}
+/** How many end offsets the plan of a promotion shows for each topic. */
+const shownEndsMax = 6;
 
 type Checked = Omit<TopicProblem, "problem"> & { readonly problem: string | null };
 
 /** The connections and the output of one command. */
-export class Invocation implements AsyncDisposable {
+export class Invocation implements Operator, AsyncDisposable {
   readonly context: Context;
-  readonly progress: ProgressLine;
-  /** The clusters that are reached with a password, a token or a client certificate. */
-  readonly logins = new Set<Role>();
+  readonly seesProgress: boolean;
+  readonly #progress: ProgressLine;
   readonly #command: Command;
   readonly #clients: ClientApi[] = [];
   readonly #warnedAtMs = new BoundedMap<string, number>(10_000);
@@ -48,7 +44,8 @@ export class Invocation implements AsyncDisposable {
 
   constructor(context: Context, command: Command) {
     this.context = context;
-    this.progress = new ProgressLine(context.stderr, { quiet: false });
+    this.seesProgress = context.stderr.isTTY === true;
+    this.#progress = new ProgressLine(context.stderr, { quiet: false });
     this.#command = command;
   }
 
@@ -78,8 +75,8 @@ export class Invocation implements AsyncDisposable {
     const settings = { clientId: "sordini-mirror", tls, sasl, logger };
     const client = await this.context.connect(bootstrap, settings);
     this.#clients.push(client);
-    if (sasl !== undefined || (typeof tls === "object" && tls.cert)) this.logins.add(role);
-    return new Side(client, { role, name, reword: withCliAdvice });
+    const hasLogin = sasl !== undefined || (typeof tls === "object" && Boolean(tls.cert));
+    return new Side(client, { role, name, hasLogin, reword: withCliAdvice });
   }
 
   readonly warn = (text: string, key = text): void => {
@@ -87,13 +84,17 @@ export class Invocation implements AsyncDisposable {
     // Closing the clients fails the requests that are still running.
     if (this.#isClosed || sinceMs < repeatWarningMs) return;
     this.#warnedAtMs.set(key, performance.now());
-    this.progress.clear();
+    this.#progress.clear();
     printWarnings(this.context, [text]);
   };
 
+  showProgress(text: () => string): void {
+    this.#progress.update(text);
+  }
+
   async print(lines: readonly string[]): Promise<void> {
     if (lines.length === 0) return;
-    this.progress.clear();
+    this.#progress.clear();
     try {
       await write(this.context.stdout, lines.map((line) => `${oneLine(line)}\n`).join(""));
     } catch (error) {
@@ -105,11 +106,29 @@ export class Invocation implements AsyncDisposable {
   /** Prints a table and an empty line, unless there are no items. */
   async printTable<T>(items: readonly T[], columns: readonly Column<T>[]): Promise<void> {
     const { stdout } = this.context;
-    this.progress.clear();
+    this.#progress.clear();
     if (items.length > 0) await write(stdout, `${formatTable(columns, items, stdout)}\n`);
   }
 
-  printGroups(groups: readonly Record<"name" | "state" | "advice", string>[]): Promise<void> {
+  showPromotions(topics: readonly PlannedPromotion[]): Promise<void> {
+    const formatEnds = ({ ends }: PlannedPromotion) =>
+      ends.slice(0, shownEndsMax).join(",") + (ends.length > shownEndsMax ? ",..." : "");
+    return this.printTable(topics, [
+      { title: "TOPIC", value: ({ name }) => name },
+      { title: "END-OFFSETS", value: formatEnds },
+      { title: "THE WAY BACK STAYS OPEN", value: ({ wayBack }) => wayBack },
+    ]);
+  }
+
+  showReturns(topics: readonly PlannedReturn[]): Promise<void> {
+    return this.printTable(topics, [
+      { title: "TOPIC", value: ({ name }) => name },
+      { title: "RECORDS-TO-APPEND", value: ({ recordCount }) => recordCount, align: "right" },
+      { title: "OFFSETS", value: ({ isShifted }) => (isShifted ? "shifted" : "same") },
+    ]);
+  }
+
+  showGroups(groups: readonly GroupSummary[]): Promise<void> {
     return this.printTable(groups, [
       { title: "GROUP", value: ({ name }) => name },
       { title: "STATE", value: ({ state }) => state },
@@ -129,14 +148,13 @@ export class Invocation implements AsyncDisposable {
     if (!ok) throw new Exit(isUnknown ? exitCodes.error : exitCodes.checkFailed);
   }
 
-  /** Throws a UserError unless the user agrees to `action`, such as "promote 2 topics". */
-  confirm(action: string, options: PlanOptions): Promise<void> {
-    return confirm(this.context, action, options);
+  confirm(action: string): Promise<void> {
+    return confirm(this.context, action, this.#command.opts());
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#isClosed = true;
-    this.progress.clear();
+    this.#progress.clear();
     await Promise.all(this.#clients.map((client) => client.close({ timeoutMs: 0 })));
   }
 }

@@ -7,7 +7,7 @@ import { checkGroups, checkScheduled, checkTopics, queueNote, stillMs } from "./
 import { Copier } from "./copier.ts";
 import { MirrorError, refuseIfAny } from "./errors.ts";
 import { copyGroups } from "./groups.ts";
-import type { Invocation, PlanOptions } from "./invocation.ts";
+import type { Operator, PlanOptions } from "./operator.ts";
 import { stallMsMax } from "./read.ts";
 import { type Clusters, nameOf, offsetIn, type Offsets, type Side, SideError } from "./side.ts";
 import {
@@ -25,10 +25,10 @@ import { updateMirror } from "./topics.ts";
 
 /** Makes mirrors writable, if they have everything. Otherwise it says what is missing. */
 export async function promote(
-  invocation: Invocation,
-  options: PlanOptions & { readonly from: string },
+  operator: Operator,
+  clusters: Clusters,
+  options: PlanOptions,
 ): Promise<void> {
-  const clusters = await invocation.connect(options.from);
   const findTopics = async () => {
     const found = await surveySome(clusters, options.topics);
     refuseIfAny(problemsOf([...unpaired(found), ...(await checkTopics(clusters, found.promoted))]));
@@ -36,23 +36,23 @@ export async function promote(
   };
   await eachConcurrently((await findTopics()).mirrors, (pair) => updateMirror(clusters, pair));
   const { mirrors, promoted } = await findTopics();
-  await invocation.print(promoted.map(({ name }) => `${name} is already promoted.`));
-  const ends = await copyRest(invocation, clusters, mirrors);
+  await operator.print(promoted.map(({ name }) => `${name} is already promoted.`));
+  const ends = await copyRest(operator, clusters, mirrors);
   if (mirrors.length > 0) await sleep(stillMs);
   await checkStill(clusters, mirrors, ends);
 
   const copies = mirrors.map(({ copy }) => copy);
-  await printTopics(invocation, copies, ends);
+  await printTopics(operator, copies, ends);
   const warnings = [
-    ...(await printGroups(invocation, clusters, [...mirrors, ...promoted])),
+    ...(await printGroups(operator, clusters, [...mirrors, ...promoted])),
     ...mirrors.flatMap(checkReplicas),
     ...(await checkScheduled(clusters.source, mirrors)),
   ];
-  await invocation.print(warnings.map((text) => `Warning: ${text}`));
+  await operator.print(warnings.map((text) => `Warning: ${text}`));
   if (options.dryRun) return;
   const action =
     mirrors.length > 0 ? `promote ${counted(mirrors.length, "topic")}` : "accept the warnings";
-  if (warnings.length > 0) await invocation.confirm(action, options);
+  if (warnings.length > 0) await operator.confirm(action);
   if (mirrors.length === 0) return;
 
   // The confirmation may have taken any time.
@@ -64,7 +64,7 @@ export async function promote(
   }
   refuseIfAny(await copyGroups(clusters, { ends }));
   await checkStill(clusters, current, ends);
-  await open(invocation, clusters.target, { copies, ends });
+  await open(operator, clusters.target, { copies, ends });
   // Nothing stops a producer on the source from writing just before the topics open.
   const opened = current.map((pair) => {
     const mark = { ...pair.mark, cuts: cutsOf(pair.copy, ends) };
@@ -75,10 +75,10 @@ export async function promote(
 
 /** Makes mirrors writable as they are, without contacting their source. */
 export async function forcePromote(
-  invocation: Invocation,
+  operator: Operator,
+  target: Side,
   options: PlanOptions & { readonly from?: string },
 ): Promise<void> {
-  const target = await invocation.connectTarget();
   const topics = [...(await describeTopics(target, (name) => options.topics.test(name))).values()];
   refuseIfAny(problemsOf(topics));
   const copies = topics.filter(({ isMirror }) => isMirror);
@@ -86,7 +86,7 @@ export async function forcePromote(
     throw new MirrorError(`No mirror on ${target.name} matches --topics.`);
   }
   for (const { name, mark } of topics.filter(({ isMirror }) => !isMirror)) {
-    await invocation.print([`${name} is ${mark ? "already promoted" : "not a mirror"}.`]);
+    await operator.print([`${name} is ${mark ? "already promoted" : "not a mirror"}.`]);
   }
   if (copies.length === 0) return;
   if (options.from !== undefined && new Set(copies.map(({ mark }) => mark?.clusterId)).size > 1) {
@@ -99,8 +99,8 @@ export async function forcePromote(
     const ends = await target.call((calls) => calls.readLogEnds(partitions));
     return new Map(partitions.map((each, index) => [nameOf(each), ends[index] as number]));
   };
-  await printTopics(invocation, copies, await readEnds());
-  await invocation.print([
+  await printTopics(operator, copies, await readEnds());
+  await operator.print([
     "Warning: The source is not checked. Any records that only it has are lost, and those after " +
       "these ends close the way back.",
     "Warning: A transaction may be partly present, groups may repeat records, and the state of " +
@@ -111,12 +111,12 @@ export async function forcePromote(
     ),
   ]);
   if (options.dryRun) return;
-  await invocation.confirm(`promote ${counted(copies.length, "topic")}`, options);
-  await open(invocation, target, { copies, ends: await readEnds() });
+  await operator.confirm(`promote ${counted(copies.length, "topic")}`);
+  await open(operator, target, { copies, ends: await readEnds() });
 }
 
 /** Copies what the source has committed by now, and returns those ends. */
-async function copyRest(invocation: Invocation, clusters: Clusters, mirrors: readonly Pair[]) {
+async function copyRest(operator: Operator, clusters: Clusters, mirrors: readonly Pair[]) {
   const partitions = mirrors.flatMap(({ copy }) => partitionsOf(copy));
   const goals = await clusters.source.offsets(partitions, "stable");
   const copier = new Copier(clusters);
@@ -134,7 +134,7 @@ async function copyRest(invocation: Invocation, clusters: Clusters, mirrors: rea
     if (isStalled) {
       throw new MirrorError("The copy makes no progress. Check both clusters' health.");
     }
-    invocation.progress.update(() => `copying the rest, lag ${copier.lag}`);
+    operator.showProgress(() => `copying the rest, lag ${copier.lag}`);
     return left === 0;
   });
   return ends;
@@ -151,14 +151,15 @@ async function checkStill(clusters: Clusters, mirrors: readonly Pair[], ends: Of
   refuseIfAny(problemsOf(all.map((it) => (it.state === "behind" ? { ...it, problem } : it))));
 }
 
-async function printTopics(invocation: Invocation, copies: readonly Topic[], ends: Offsets) {
-  const endsOf = (copy: Topic) => cutsOf(copy, ends).slice(0, 6).join(",");
-  await invocation.printTable(copies, [
-    { title: "TOPIC", value: ({ name }) => name },
-    { title: "END-OFFSETS", value: (copy) => endsOf(copy) + (copy.partitions > 6 ? ",..." : "") },
-    { title: "THE WAY BACK STAYS OPEN", value: describeWayBack },
-  ]);
-  await invocation.print([
+async function printTopics(operator: Operator, copies: readonly Topic[], ends: Offsets) {
+  await operator.showPromotions(
+    copies.map((copy) => ({
+      name: copy.name,
+      ends: cutsOf(copy, ends),
+      wayBack: describeWayBack(copy),
+    })),
+  );
+  await operator.print([
     "The last pass of `back` rereads everything since the promotion, while your applications are " +
       "stopped. That takes about 22 s for three million records.",
   ]);
@@ -183,19 +184,19 @@ function describeWayBack(copy: Topic): string {
 }
 
 /** Prints the source's groups, and returns the warnings about them. */
-async function printGroups(invocation: Invocation, clusters: Clusters, pairs: readonly Pair[]) {
+async function printGroups(operator: Operator, clusters: Clusters, pairs: readonly Pair[]) {
   const { groups, warnings } = await checkGroups(clusters, pairs);
   // Repeating a promotion does not ask again for what the first one has accepted.
   const isRepeat = !pairs.some(({ copy }) => copy.isMirror);
   const risks = isRepeat ? ["stale"] : ["stale", "early", "ahead", "running", "too-old"];
-  await invocation.printGroups(groups);
+  await operator.showGroups(groups);
   for (const { name, findings, advice } of groups) {
     if (findings.some((each) => risks.includes(each))) warnings.push(`Group "${name}": ${advice}`);
     // Moving a few topics at a time is normal, so this warning needs no confirmation.
     else if (findings.includes("partial"))
-      await invocation.print([`Warning: Group "${name}": ${advice}`]);
+      await operator.print([`Warning: Group "${name}": ${advice}`]);
   }
-  await invocation.print([
+  await operator.print([
     `Found ${counted(groups.length, "group")}. The source's ACLs can hide others.`,
     ...(isRepeat ? [] : ["The promotion copies the offsets of those that are behind."]),
     ...(groups.some(({ findings }) => findings.includes("queue")) ? [queueNote] : []),
@@ -211,7 +212,7 @@ function checkReplicas({ name, original, copy }: Pair): string[] {
 
 /** One change records a topic's cuts and opens it, so that a crash cannot separate the two. */
 async function open(
-  invocation: Invocation,
+  operator: Operator,
   target: Side,
   { copies, ends }: { readonly copies: readonly Topic[]; readonly ends: Offsets },
 ): Promise<void> {
@@ -224,7 +225,7 @@ async function open(
     ];
   });
   await target.call(({ admin }) => admin.alterConfigs(changes));
-  await invocation.print([`Promoted ${counted(copies.length, "topic")}. Producers can start.`]);
+  await operator.print([`Promoted ${counted(copies.length, "topic")}. Producers can start.`]);
 }
 
 function cutsOf(copy: Topic, ends: Offsets): number[] {

@@ -3,18 +3,16 @@ import { inBytes } from "@sordini/base/amounts";
 import { counted } from "@sordini/base/counted";
 import { schemasTopic } from "@sordini/model/schemas";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { interruptible } from "../waiting/signals.ts";
 import { checkTopics } from "./checks.ts";
 import { Copier } from "./copier.ts";
 import { asMirrorError, MirrorError, refuseIfAny } from "./errors.ts";
 import { copyGroups } from "./groups.ts";
-import type { Invocation } from "./invocation.ts";
+import type { Operator } from "./operator.ts";
 import { type Clusters, codeOf, type Offsets, SideError } from "./side.ts";
 import { describeTopics, problemsOf, survey, surveySome } from "./survey.ts";
 import { createMirror, updateMirror } from "./topics.ts";
 
 export interface RunOptions {
-  readonly from: string;
   readonly topics: RegExp;
   /** A Unix time in milliseconds. */
   readonly since?: number;
@@ -27,19 +25,22 @@ const pollMs = 2_000;
 /** How often the progress is printed when there is no terminal to redraw it on. */
 const progressLogMs = 10_000;
 
-/** Copies until it is interrupted. It fails if it can copy nothing, or a cluster is replaced. */
-export async function run(invocation: Invocation, options: RunOptions): Promise<void> {
-  const clusters = await invocation.connect(options.from);
+/** Checks the topics, and returns the function that copies them. See `RunningMirror.run`. */
+export async function prepareRun(
+  operator: Operator,
+  clusters: Clusters,
+  options: RunOptions,
+): Promise<(stop: AbortSignal) => Promise<void>> {
   await surveySome(clusters, options.topics);
   await checkSchemas(clusters, options.topics);
-  if (invocation.logins.has("source") && !invocation.logins.has("target")) {
+  if (clusters.source.hasLogin && !clusters.target.hasLogin) {
     clusters.warn("The source needs a login and Sordini does not, so anyone can read the copies.");
   }
   if (options.since !== undefined) {
-    await invocation.print([`new mirrors start at ${new Date(options.since).toISOString()}`]);
+    await operator.print([`new mirrors start at ${new Date(options.since).toISOString()}`]);
   }
-  const mirror = new RunningMirror(invocation, clusters, options);
-  await interruptible(invocation.context, (stop) => mirror.run(stop));
+  const mirror = new RunningMirror(operator, clusters, options);
+  return (stop) => mirror.run(stop);
 }
 
 /** A record names its schema by an id, which must mean the same on both clusters. */
@@ -66,7 +67,7 @@ async function checkSchemas({ source, target, warn }: Clusters, topics: RegExp) 
 }
 
 class RunningMirror {
-  readonly #invocation: Invocation;
+  readonly #operator: Operator;
   readonly #clusters: Clusters;
   readonly #options: RunOptions;
   readonly #copier: Copier;
@@ -76,13 +77,14 @@ class RunningMirror {
   #stopped: readonly string[] = [];
   #hasEnded = false;
 
-  constructor(invocation: Invocation, clusters: Clusters, options: RunOptions) {
-    this.#invocation = invocation;
+  constructor(operator: Operator, clusters: Clusters, options: RunOptions) {
+    this.#operator = operator;
     this.#clusters = clusters;
     this.#options = options;
     this.#copier = new Copier(clusters, { bytesPerSecond: options.rate ?? Infinity });
   }
 
+  /** Copies until it is stopped. It fails if it can copy nothing, or a cluster is replaced. */
   async run(stop: AbortSignal): Promise<void> {
     try {
       // Any point is safe to stop at, so an interruption does not wait for the running requests.
@@ -149,7 +151,7 @@ class RunningMirror {
       ),
       ...promoted.map(({ name }) => `${name}: promoted, and no longer copied`),
     ];
-    await this.#invocation.print(lines.filter((line) => !this.#topicLines?.has(line)));
+    await this.#operator.print(lines.filter((line) => !this.#topicLines?.has(line)));
     const isFirst = this.#topicLines === null;
     this.#topicLines = new Set(lines);
     // This check can read all that has returned, so it happens only once.
@@ -158,8 +160,7 @@ class RunningMirror {
   }
 
   async #showProgress(): Promise<void> {
-    const { context, progress } = this.#invocation;
-    const isRedrawn = context.stderr.isTTY === true;
+    const isRedrawn = this.#operator.seesProgress;
     let last = { text: "", atMs: performance.now(), fetchedBytes: 0 };
     await sleep(pollMs);
     for (; !this.#hasEnded; await sleep(isRedrawn ? 1_000 : progressLogMs)) {
@@ -173,8 +174,8 @@ class RunningMirror {
       const text =
         `${counted(this.#mirrorCount, "topic")}, ${inBytes(fetchedBytes)} read, ` +
         `${inBytes(rate)}/s, lag ${lag}${failing}`;
-      if (isRedrawn) progress.update(() => text);
-      else if (text !== last.text) await this.#invocation.print([text]);
+      if (isRedrawn) this.#operator.showProgress(() => text);
+      else if (text !== last.text) await this.#operator.print([text]);
       last = { text, atMs, fetchedBytes };
     }
   }

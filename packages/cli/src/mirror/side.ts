@@ -55,6 +55,8 @@ export interface SideOptions {
   readonly role: Role;
   /** For example "the source (kafka:9092)". */
   readonly name: string;
+  /** Whether the client has a password, a token or a certificate. */
+  readonly hasLogin: boolean;
   /** Rewrites a message of the SDK so that its advice names the options that the user has. */
   readonly reword: (message: string) => string;
 }
@@ -62,12 +64,14 @@ export interface SideOptions {
 /** One of the two clusters. */
 export class Side {
   readonly name: string;
+  readonly hasLogin: boolean;
   readonly calls: MirrorCalls;
   readonly #role: Role;
   readonly #reword: SideOptions["reword"];
 
-  constructor(client: ClientApi, { role, name, reword }: SideOptions) {
+  constructor(client: ClientApi, { role, name, hasLogin, reword }: SideOptions) {
     this.name = name;
+    this.hasLogin = hasLogin;
     this.calls = mirrorCallsOf(client as ClusterClient);
     this.#role = role;
     this.#reword = reword;

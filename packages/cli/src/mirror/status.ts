@@ -3,7 +3,6 @@ import { findBehind } from "./assess.ts";
 import { checkGroups, checkTopics } from "./checks.ts";
 import { MirrorError } from "./errors.ts";
 import { type GroupScope, readersAmong, readGroups, unrelatedPerPoll } from "./groups.ts";
-import type { CheckOptions, Invocation } from "./invocation.ts";
 import { type Clusters, offsetIn } from "./side.ts";
 import { type Pair, partitionsOf, surveyOthers, surveySome, unpaired } from "./survey.ts";
 
@@ -12,13 +11,18 @@ const lateGroupText =
   "Its offsets were not copied within --max-lag. If `mirror run` prints no problem, try again: " +
   `it checks only ${unrelatedPerPoll} groups for a first offset every two seconds.`;
 
-/** Prints the state of each topic and group, or of one group. `maxLag` is in milliseconds. */
-export async function status(
-  invocation: Invocation,
-  options: CheckOptions & { readonly maxLag: number; readonly group?: string },
-): Promise<void> {
-  const { output, topics: pattern, group: only, maxLag: maxLagMs } = options;
-  const clusters = await invocation.connect(options.from);
+export interface StatusOptions {
+  /** By default, all mirrors of the source are selected. */
+  readonly topics?: RegExp;
+  /** Selects one group and its topics instead. */
+  readonly group?: string;
+  /** In milliseconds. */
+  readonly maxLag: number;
+}
+
+/** Returns the state of each topic and group, or of one group. */
+export async function status(clusters: Clusters, options: StatusOptions) {
+  const { topics: pattern, group: only, maxLag: maxLagMs } = options;
   const isPlain = only === undefined;
   const found = isPlain ? await surveySome(clusters, pattern) : await surveyGroup(clusters, only);
   const pairs = [...found.mirrors, ...found.promoted];
@@ -35,16 +39,7 @@ export async function status(
   const topics = await checkTopics(clusters, pairs, reached);
   for (const each of unpaired(found)) topics.push({ ...each, state: "stopped", lag: null });
   topics.sort((a, b) => (a.name < b.name ? -1 : 1));
-  if (output === "table") {
-    await invocation.printTable(topics, [
-      { title: "TOPIC", value: ({ name }) => name },
-      { title: "STATE", value: ({ state }) => state },
-      { title: "LAG", value: ({ lag }) => lag, align: "right" },
-      { title: "UNDECIDED", value: ({ undecided = null }) => undecided, align: "right" },
-    ]);
-    await invocation.printGroups(groups);
-  }
-  await invocation.finishCheck(output, { topics, groups });
+  return { topics, groups };
 }
 
 /** Selects a group's topics. Those without a mirror are left to the group's assessment. */
