@@ -213,8 +213,8 @@ export const targets: readonly Target[] = [
     percentMin: 85,
   },
   {
-    file: "cli/src/mirror/groups.ts",
-    tests: ["cli/test/mirror/groups.test.ts", "cli/test/mirror/assess.test.ts"],
+    file: "mirror/src/groups.ts",
+    tests: ["mirror/test/groups.test.ts", "mirror/test/assess.test.ts"],
     percentMin: 90,
   },
   {

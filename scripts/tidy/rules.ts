@@ -148,6 +148,10 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   registry: { purity: "edge", imports: ["base", "model", "client", "schemas"] },
   search: { purity: "edge", imports: ["base", "model", "schemas"] },
   export: { purity: "edge", imports: ["base", "model", "platform", "client", "schemas"] },
+  mirror: {
+    purity: "edge",
+    imports: ["base", "model", "records", "compression", "object-storage", "client"],
+  },
   console: {
     purity: "edge",
     imports: ["base", "model", "records", "compression", "client", "schemas", "streams", "search"],
@@ -173,6 +177,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "wire",
       "search",
       "export",
+      "mirror",
     ],
     testImports: ["console"],
   },

@@ -1,9 +1,9 @@
 import { ConnectionError, SordiniError } from "@sordini/client";
+import { MirrorError } from "@sordini/mirror";
 import { SchemaError } from "@sordini/schemas/format";
 import { CommanderError } from "commander";
 import { describe, expect, test } from "vitest";
 import { Exit, explain, oneLine, UserError } from "../src/errors.ts";
-import { MirrorError } from "../src/mirror/index.ts";
 
 function explained(error: unknown) {
   return explain(error, { debug: false });

@@ -3,16 +3,6 @@
 import type { Command } from "commander";
 import { BoundedMap } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
-import { confirm } from "../confirm.ts";
-import { type Connection, resolveConnection, resolveSource } from "../connection/resolve.ts";
-import type { Context } from "../context.ts";
-import { Exit, exitCodes, oneLine, UserError } from "../errors.ts";
-import { write } from "../output/byte-sink.ts";
-import { type OutputFormat, printObject, printWarnings } from "../output/listing.ts";
-import { ProgressLine } from "../output/progress-line.ts";
-import { type Column, formatTable } from "../output/table.ts";
-import { waitLogger } from "../output/waiting.ts";
-import { withCliAdvice } from "../security/advice.ts";
 import {
   type Clusters,
   type GroupSummary,
@@ -24,7 +14,17 @@ import {
   type Role,
   Side,
   type TopicProblem,
-} from "./index.ts";
+} from "@sordini/mirror";
+import { confirm } from "../confirm.ts";
+import { type Connection, resolveConnection, resolveSource } from "../connection/resolve.ts";
+import type { Context } from "../context.ts";
+import { Exit, exitCodes, oneLine, UserError } from "../errors.ts";
+import { write } from "../output/byte-sink.ts";
+import { type OutputFormat, printObject, printWarnings } from "../output/listing.ts";
+import { ProgressLine } from "../output/progress-line.ts";
+import { type Column, formatTable } from "../output/table.ts";
+import { waitLogger } from "../output/waiting.ts";
+import { withCliAdvice } from "../security/advice.ts";
 
 const repeatWarningMs = 300_000;
 /** How many end offsets the plan of a promotion shows for each topic. */

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { assessGroup, assessTopic, describeRanges } from "../../src/mirror/assess.ts";
-import { copyGroups, type Group } from "../../src/mirror/groups.ts";
-import type { Clusters } from "../../src/mirror/side.ts";
-import { describeManualCopy } from "../../src/mirror/survey.ts";
+import { assessGroup, assessTopic, describeRanges } from "../src/assess.ts";
+import { copyGroups, type Group } from "../src/groups.ts";
+import type { Clusters } from "../src/side.ts";
+import { describeManualCopy } from "../src/survey.ts";
 
 const at = { topic: "t", partition: 0 };
 const level = { ...at, start: 0, end: 5, goal: 5, sourceEnd: 5, stableEnd: 5, differs: false };

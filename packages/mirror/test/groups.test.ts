@@ -8,8 +8,8 @@ import {
   readersAmong,
   readGroups,
   unrelatedPerPoll,
-} from "../../src/mirror/groups.ts";
-import { type Clusters, nameOf, SideError } from "../../src/mirror/side.ts";
+} from "../src/groups.ts";
+import { type Clusters, nameOf, SideError } from "../src/side.ts";
 
 interface StoredGroup extends ListedGroup {
   offsets: GroupOffset[];
