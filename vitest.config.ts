@@ -1,7 +1,7 @@
 import { randomInt } from "node:crypto";
 import { devNull } from "node:os";
 import { join } from "node:path";
-import { workerCount } from "@sordini/sim/parallelism";
+import { workerCount } from "@sordini/toolkit/parallelism";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { SimulatorFirstSequencer } from "./scripts/tiers/sequencer.ts";
 

@@ -197,6 +197,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "wire",
       "client",
       "streams",
+      "toolkit",
     ],
   },
   chaos: {
@@ -212,7 +213,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "streams",
       "server",
       "testing",
-      "sim",
+      "toolkit",
       "compat",
       "release",
       "object-storage",
@@ -235,9 +236,11 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "cli",
       "configs",
       "server",
-      "sim",
+      "toolkit",
+      "sim", // Only the cases of the authorization matrix, which it also sends to Kafka.
     ],
   },
+  toolkit: { purity: "edge", imports: ["base", "wire", "client", "server", "testing"] },
   release: { purity: "edge", imports: ["platform", "console"], testImports: ["base", "model"] },
   bench: { purity: "edge", imports: "anything" },
 };
@@ -319,7 +322,16 @@ export interface Confinement {
   readonly reason: string;
 }
 
-const processOwners = ["server", "cli", "testing", "chaos", "compat", "release", "bench"];
+const processOwners = [
+  "server",
+  "cli",
+  "testing",
+  "chaos",
+  "compat",
+  "release",
+  "bench",
+  "toolkit",
+];
 
 export const confinements: readonly Confinement[] = [
   {

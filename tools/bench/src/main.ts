@@ -3,7 +3,7 @@
 import { existsSync, statfsSync } from "node:fs";
 import { availableParallelism, cpus, tmpdir } from "node:os";
 import { installDirectory } from "@sordini/compat/install";
-import { markdownTable } from "@sordini/sim/markdown-table";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import { catalog } from "./catalog.ts";
 import { missingOf } from "./measuring/needs.ts";
 import { differenceOf, readResults, type Results, writeResults } from "./measuring/results.ts";

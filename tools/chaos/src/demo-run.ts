@@ -1,9 +1,8 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Client } from "@sordini/client";
-import { type HistoryEvent, unknownRecord } from "@sordini/sim/history";
-import { checkHistory } from "@sordini/sim/log-history";
 import { type Cluster, createCluster } from "@sordini/testing";
+import { checkHistory, type HistoryEvent, unknownRecord } from "@sordini/toolkit/history";
 import { ClusterView } from "./cluster-view.ts";
 import { type DemoGroupReport, runGroupDemo } from "./demo-group.ts";
 import { DemoScreen } from "./demo-screen.ts";

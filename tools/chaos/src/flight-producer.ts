@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { HistoryEvent } from "@sordini/sim";
+import type { HistoryEvent } from "@sordini/toolkit/history";
 import type { Flight } from "./flights.ts";
 import type { Generator } from "./generators/generator.ts";
 import { Recovery } from "./recovery.ts";

@@ -1,6 +1,7 @@
 import { closeSync, createReadStream, openSync, writeSync } from "node:fs";
 import { createInterface } from "node:readline";
-import { type HistoryEvent, HistoryVerifier, type Verdict, UsageError } from "@sordini/sim";
+import { UsageError } from "@sordini/toolkit/flags";
+import { type HistoryEvent, HistoryVerifier, type Verdict } from "@sordini/toolkit/history";
 
 const bufferedCharactersMax = 64 * 1024;
 

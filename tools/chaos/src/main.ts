@@ -1,10 +1,10 @@
 // The entry point of `npm run chaos`. See options.ts for the command line.
 
+import { UsageError } from "@sordini/toolkit/flags";
 import { runChaos } from "./chaos-run.ts";
 import { describeGroupsReport } from "./groups/groups-report.ts";
 import { runGroups } from "./groups/groups-run.ts";
 import { LiveView } from "./live-view.ts";
-import { UsageError } from "@sordini/sim";
 import { type ChaosCommand, help, parseChaosCommand } from "./options.ts";
 import { describeQueuesReport, runQueues } from "./queues/queues-run.ts";
 import { describeReport } from "./report.ts";

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { PartitionDescription } from "@sordini/client";
-import type { Chance } from "@sordini/sim";
 import type { Cluster, NodeProcess } from "@sordini/testing";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { ClusterLoad } from "./cluster-load.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import { affectedBy, nodeNames } from "./faults/victims.ts";

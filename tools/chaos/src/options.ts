@@ -1,5 +1,11 @@
 import { parseArgs } from "node:util";
-import { type NumberRule, parseMinutes, refuse, UsageError, wholeNumber } from "@sordini/sim";
+import {
+  type NumberRule,
+  parseMinutes,
+  refuse,
+  UsageError,
+  wholeNumber,
+} from "@sordini/toolkit/flags";
 import { faultKinds, faultNames } from "./faults/catalogue.ts";
 import { type GeneratorName, generatorNames, generators } from "./generators/catalogue.ts";
 import { type MemberClient, memberClients } from "./groups/members/catalogue.ts";

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Client, type ConsumedBatch, type ConsumedRecord, type Consumer } from "@sordini/client";
 import { string } from "@sordini/client";
-import { type RecordName, unknownRecord } from "@sordini/sim";
+import { type RecordName, unknownRecord } from "@sordini/toolkit/history";
 import type { Credentials } from "./credentials.ts";
 import type { HistoryFile } from "./history-file.ts";
 import type { RunClock } from "./run-clock.ts";

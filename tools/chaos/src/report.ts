@@ -1,4 +1,4 @@
-import type { Verdict } from "@sordini/sim";
+import type { Verdict } from "@sordini/toolkit/history";
 import { percentile } from "./metrics.ts";
 import type { LoadOutcome } from "./load-run.ts";
 import type { Kill } from "./nemesis.ts";

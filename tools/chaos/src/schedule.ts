@@ -1,4 +1,4 @@
-import { Chance } from "@sordini/sim";
+import { Chance } from "@sordini/toolkit/chance";
 import type { FaultKind } from "./faults/fault.ts";
 
 /** One fault of an episode, before its victims are chosen. */

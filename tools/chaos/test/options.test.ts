@@ -1,6 +1,6 @@
+import { UsageError } from "@sordini/toolkit/flags";
 import { expect, test } from "vitest";
 import { faultNames } from "../src/faults/catalogue.ts";
-import { UsageError } from "@sordini/sim";
 import { help, parseChaosCommand } from "../src/options.ts";
 
 function parse(line: string) {

@@ -1,4 +1,4 @@
-import { checkHistory } from "@sordini/sim";
+import { checkHistory } from "@sordini/toolkit/history";
 import { expect, test } from "vitest";
 import { percentile } from "../src/metrics.ts";
 import type { Kill } from "../src/nemesis.ts";

@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { openObjectStore } from "@sordini/server/object-store";
 import { expectListed, objectStoreContract } from "@sordini/storage-testing";
+import { hasSeaweed, Seaweed, seaweedCredentials } from "@sordini/toolkit/seaweedfs";
 import { afterAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { hasSeaweed, Seaweed, seaweedCredentials } from "../src/seaweedfs.ts";
 
 const isInstalled = hasSeaweed();
 if (!isInstalled) process.stderr.write("\nSKIPPED: the S3 tests need SeaweedFS's weed on PATH.\n");

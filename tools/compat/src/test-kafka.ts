@@ -5,7 +5,7 @@ import { Client } from "@sordini/client";
 import { CertificateDirectory } from "@sordini/security/certificates";
 import { type ClusterOptions, freePorts } from "@sordini/testing";
 import { secureCluster } from "@sordini/testing/secure-cluster";
-import { startApacheKafka } from "./apache-kafka.ts";
+import { startApacheKafka } from "@sordini/toolkit/apache-kafka";
 import { kafkaClassPath } from "./clients/java.ts";
 
 type Settings = Readonly<Record<string, string>>;

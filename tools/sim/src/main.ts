@@ -1,7 +1,7 @@
 // The entry point of `npm run sim`. The options are defined in cli/options.ts.
 
 import { readFileSync } from "node:fs";
-import { UsageError } from "./cli/flags.ts";
+import { UsageError } from "@sordini/toolkit/flags";
 import { help, type OneOptions, parseSimCommand } from "./cli/options.ts";
 import type { ManyOptions, SimCommand } from "./cli/options.ts";
 import { runMany } from "./cli/run-many.ts";

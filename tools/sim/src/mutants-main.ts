@@ -1,7 +1,7 @@
 // The entry point of `npm run task sim:mutants`, which checks that the simulator finds known bugs.
 // The options are defined in mutants/options.ts.
 
-import { UsageError } from "./cli/flags.ts";
+import { UsageError } from "@sordini/toolkit/flags";
 import { mutants } from "./mutants/all.ts";
 import { readLastSeeds, rememberSeed } from "./mutants/last-seeds.ts";
 import type { Mutant } from "./mutants/mutant.ts";

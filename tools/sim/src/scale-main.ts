@@ -1,6 +1,6 @@
 // The entry point of `npm run task sim:scale`.
 
-import { UsageError, wholeNumber } from "./cli/flags.ts";
+import { UsageError, wholeNumber } from "@sordini/toolkit/flags";
 import { type ClusterSize, topicPartitions } from "./scale/large-cluster.ts";
 import { measureScenarios } from "./scale/scenarios.ts";
 import { type Row, tableOf } from "./scale/table.ts";

@@ -1,7 +1,7 @@
 // This file holds the capacity model of docs/operations/sizing.md. The model assumes that CPU time
 // grows in proportion to the load, and that the load is spread evenly over the brokers.
 
-import { markdownTable } from "@sordini/sim/markdown-table";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import type { Results } from "../measuring/results.ts";
 import { summarize } from "../measuring/statistics.ts";
 

@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { markdownTable } from "@sordini/sim/markdown-table";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import { catalog } from "../catalog.ts";
 import { readResults, type Results } from "../measuring/results.ts";
 import { ownSide, type Settings } from "../measuring/row.ts";

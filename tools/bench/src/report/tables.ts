@@ -1,6 +1,6 @@
 // This file formats results as Markdown whose columns are aligned, so it also reads well as text.
 
-import { markdownTable } from "@sordini/sim/markdown-table";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import type { Results } from "../measuring/results.ts";
 import { type Metric, ownSide, type Row, type Samples } from "../measuring/row.ts";
 import { type Estimate, type Summary, summarize } from "../measuring/statistics.ts";

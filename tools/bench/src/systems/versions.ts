@@ -6,13 +6,13 @@ import { createRequire } from "node:module";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { installDirectory, run } from "@sordini/compat/install";
 import {
   commitOf,
   installCommit,
   repository,
   serverProgramIn,
-} from "@sordini/chaos/install-commit";
-import { installDirectory, run } from "@sordini/compat/install";
+} from "@sordini/toolkit/install-commit";
 
 export interface Version {
   readonly side: string;

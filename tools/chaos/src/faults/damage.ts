@@ -10,7 +10,7 @@ import {
   writeSync,
 } from "node:fs";
 import { join } from "node:path";
-import type { Chance } from "@sordini/sim";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { FaultKind } from "./fault.ts";
 import { FaultMissed, startNode } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";

@@ -1,5 +1,5 @@
 import { assert } from "@sordini/base";
-import type { Chance } from "@sordini/sim";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { SystemFault } from "../disks/system-faults.ts";
 import { type FaultKind, FaultMissed, waitForEffect } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";

@@ -1,4 +1,4 @@
-import type { Chance } from "@sordini/sim";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { Direction } from "../network/network.ts";
 import type { FaultKind, FaultContext } from "./fault.ts";
 import { FaultMissed, waitForEffect } from "./fault.ts";

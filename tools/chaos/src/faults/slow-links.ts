@@ -1,5 +1,5 @@
-import type { Chance } from "@sordini/sim";
 import type { LinkConditions } from "@sordini/testing/proxies";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { FaultKind } from "./fault.ts";
 import { FaultMissed, waitForEffect } from "./fault.ts";
 import { pickDirections } from "./directions.ts";

@@ -1,5 +1,5 @@
 import type { PartitionDescription } from "@sordini/client";
-import type { Chance } from "@sordini/sim";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { FaultContext } from "./fault.ts";
 
 const roles = ["leader", "follower", "controller", "random"] as const;

@@ -1,7 +1,7 @@
 // Checks the guarantees of a consumer group against what its members reported and what its
 // coordinators stored. Each checker yields one message per violation.
 
-import { violationsMax } from "@sordini/sim/log-history";
+import { violationsMax } from "@sordini/toolkit/history";
 import type { GroupHistory, MemberEvent } from "./events.ts";
 import { Owners } from "./owners.ts";
 

@@ -3,7 +3,7 @@
 // it reads the whole topic, and prints the checkers' `LoadVerdict`.
 import { createInterface } from "node:readline";
 import { Client } from "@sordini/client";
-import type { Verdict } from "@sordini/sim";
+import type { Verdict } from "@sordini/toolkit/history";
 import { ClusterLoad } from "../cluster-load.ts";
 import { ClusterView } from "../cluster-view.ts";
 import type { Credentials } from "../credentials.ts";

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { Client } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
-import { startSeaweedForCommand } from "../seaweedfs.ts";
+import { startSeaweedForCommand } from "@sordini/toolkit/seaweedfs";
 import { InstanceProcess } from "../streams/instance-process.ts";
 import type { Access } from "./application/context.ts";
 import { installProject } from "./install.ts";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Queue } from "@sordini/client";
-import type { Chance } from "@sordini/sim";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { JobKind, jobsTopic } from "./jobs.ts";
 import type { AddedJob } from "./verdict.ts";
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client, JobCounts, Queue } from "@sordini/client";
-import { Chance } from "@sordini/sim";
+import { Chance } from "@sordini/toolkit/chance";
 import type { LiveView } from "../live-view.ts";
 import { type RunContext, runUnderLoad } from "../load-run.ts";
 import type { KillRoundsOptions } from "../options.ts";

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Client } from "@sordini/client";
 import { startCluster } from "@sordini/testing";
+import type { Seaweed } from "@sordini/toolkit/seaweedfs";
 import { percentile } from "../metrics.ts";
-import type { Seaweed } from "../seaweedfs.ts";
 import { log } from "./programs.ts";
 import { settings } from "./source.ts";
 

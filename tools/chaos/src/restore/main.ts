@@ -7,7 +7,7 @@ import { chooseBackup, type SourcePorts } from "@sordini/object-storage/restore"
 import { systemCrc32c as crc32c } from "@sordini/server";
 import { openObjectStore } from "@sordini/server/object-store";
 import { startCluster } from "@sordini/testing";
-import { type Seaweed, startSeaweedForCommand } from "../seaweedfs.ts";
+import { type Seaweed, startSeaweedForCommand } from "@sordini/toolkit/seaweedfs";
 import { measureLatency } from "./latency.ts";
 import { group, groupTopics, ordinaryTopic, tieredTopic, topics } from "./load.ts";
 import { log, readWithJava, sordini } from "./programs.ts";

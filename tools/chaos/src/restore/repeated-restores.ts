@@ -9,7 +9,7 @@ import { Client } from "@sordini/client";
 import { fileSource, Program } from "@sordini/compat/frameworks";
 import { connectorsVersion, javaCommand } from "@sordini/compat/java";
 import { type Cluster, startCluster } from "@sordini/testing";
-import type { Seaweed } from "../seaweedfs.ts";
+import type { Seaweed } from "@sordini/toolkit/seaweedfs";
 import { until } from "../waiting.ts";
 import { auditBank, bankTopics, type Customer, readTopic, transferUntil } from "./bank.ts";
 import { waitMsMax } from "./load.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Admin, Client } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
-import type { Seaweed } from "../seaweedfs.ts";
+import type { Seaweed } from "@sordini/toolkit/seaweedfs";
 import { errorMessageOf, until } from "../waiting.ts";
 import { group, groupTopics, Load, tieredTopic, topics, waitMsMax } from "./load.ts";
 import { log, sordini } from "./programs.ts";

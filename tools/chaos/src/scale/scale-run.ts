@@ -2,8 +2,8 @@
 // the middle of a move each time. Only one broker is ever down, so no send may fail.
 
 import { readFileSync } from "node:fs";
-import type { Verdict } from "@sordini/sim";
 import type { Cluster } from "@sordini/testing";
+import type { Verdict } from "@sordini/toolkit/history";
 import { checkGroup, type GroupVerdict } from "../groups/checkers.ts";
 import { emptyHistory } from "../groups/events.ts";
 import { Group } from "../groups/group.ts";

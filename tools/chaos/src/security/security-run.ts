@@ -4,8 +4,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Chance } from "@sordini/sim";
 import { type Cluster, createCluster } from "@sordini/testing";
+import { Chance } from "@sordini/toolkit/chance";
 import { runKills } from "../chaos-run.ts";
 import { ClusterLoad } from "../cluster-load.ts";
 import { ClusterView } from "../cluster-view.ts";

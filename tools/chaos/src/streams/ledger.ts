@@ -1,4 +1,4 @@
-import type { Chance } from "@sordini/sim";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { Result } from "./comparison.ts";
 import { type Payment, pairWithinMs, type Total, windowMs } from "./topology.ts";
 

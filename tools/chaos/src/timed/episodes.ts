@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { Chance } from "@sordini/sim";
 import type { Cluster } from "@sordini/testing";
+import { Chance } from "@sordini/toolkit/chance";
 import type { ClusterLoad } from "../cluster-load.ts";
 import type { ClusterView } from "../cluster-view.ts";
 import type { LoopDisk } from "../disks/loop-disk.ts";

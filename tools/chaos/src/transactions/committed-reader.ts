@@ -1,4 +1,4 @@
-import type { CommittedRead, ReadRecord } from "@sordini/sim";
+import type { CommittedRead, ReadRecord } from "@sordini/toolkit/history";
 import type { Credentials } from "../credentials.ts";
 import type { RunClock } from "../run-clock.ts";
 import type { Sdk } from "../sdk.ts";

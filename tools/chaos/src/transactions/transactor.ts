@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client, Transaction, TransactionalProducer } from "@sordini/client";
-import type { Chance, RecordedTransaction, TransactionOutcome } from "@sordini/sim";
+import type { Chance } from "@sordini/toolkit/chance";
+import type { RecordedTransaction, TransactionOutcome } from "@sordini/toolkit/history";
 import type { Credentials } from "../credentials.ts";
 import type { RunClock } from "../run-clock.ts";
 import type { Sdk } from "../sdk.ts";

@@ -1,4 +1,8 @@
-import { checkTransactions, type TransactionHistory, type TransactionOutcome } from "@sordini/sim";
+import {
+  checkTransactions,
+  type TransactionHistory,
+  type TransactionOutcome,
+} from "@sordini/toolkit/history";
 
 export interface TransactionsVerdict extends Readonly<Record<TransactionOutcome, number>> {
   /** The number of transactions of unknown outcome that turned out to be committed. */

@@ -1,5 +1,5 @@
 import type { Client, Queue } from "@sordini/client";
-import { Chance } from "@sordini/sim";
+import { Chance } from "@sordini/toolkit/chance";
 import { JobLoad } from "../queues/job-load.ts";
 import { type ChaosJob, deadTopic, group, type JobEvent, jobsTopic, work } from "../queues/jobs.ts";
 import { drain, readIds } from "../queues/queues-run.ts";

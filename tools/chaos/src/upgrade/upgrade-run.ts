@@ -1,3 +1,4 @@
+import { serverProgramIn } from "@sordini/toolkit/install-commit";
 import { openSordini } from "../generators/sordini.ts";
 import { checkGroup, type GroupVerdict } from "../groups/checkers.ts";
 import { emptyHistory, type GroupHistory } from "../groups/events.ts";
@@ -13,7 +14,6 @@ import type { TransactionsVerdict } from "../transactions/verdict.ts";
 import { TransactionsWorkload } from "../transactions/workload.ts";
 import { BucketWorkload } from "./bucket-workload.ts";
 import { type UpgradeContext, upgradeContextOf } from "./context.ts";
-import { serverProgramIn } from "./install-commit.ts";
 import { NewFeatures } from "./new-features.ts";
 import { installOldVersion } from "./old-version.ts";
 import { QueueWorkload } from "./queue-workload.ts";

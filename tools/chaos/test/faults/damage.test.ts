@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Chance } from "@sordini/sim";
+import { Chance } from "@sordini/toolkit/chance";
 import { afterAll, expect, test } from "vitest";
 import { corruptFile } from "../../src/faults/damage.ts";
 

@@ -1,5 +1,5 @@
-import { Chance } from "@sordini/sim";
 import type { Cluster } from "@sordini/testing";
+import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
 import type { ClusterView } from "../../src/cluster-view.ts";
 import { faultKinds } from "../../src/faults/catalogue.ts";

@@ -1,4 +1,4 @@
-import { checkHistory } from "@sordini/sim";
+import { checkHistory } from "@sordini/toolkit/history";
 import { expect, test } from "vitest";
 import { reportPage } from "../../src/page/report-page.ts";
 import { niceStep } from "../../src/page/svg.ts";

@@ -1,5 +1,5 @@
-import { Chance } from "@sordini/sim";
 import { testDriver } from "@sordini/streams";
+import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
 import { compare } from "../../src/streams/comparison.ts";
 import {

@@ -1,4 +1,4 @@
-import { checkHistory } from "@sordini/sim";
+import { checkHistory } from "@sordini/toolkit/history";
 import { expect, test } from "vitest";
 import type { CalmChange } from "../../src/timed/leader-watch.ts";
 import {

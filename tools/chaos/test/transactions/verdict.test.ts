@@ -1,4 +1,8 @@
-import type { CommittedRead, RecordedTransaction, TransactionOutcome } from "@sordini/sim";
+import type {
+  CommittedRead,
+  RecordedTransaction,
+  TransactionOutcome,
+} from "@sordini/toolkit/history";
 import { expect, test } from "vitest";
 import { verdictOf } from "../../src/transactions/verdict.ts";
 

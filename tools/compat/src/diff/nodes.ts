@@ -1,6 +1,6 @@
 import { freePorts, startCluster } from "@sordini/testing";
 import type { ExactConnectionOptions as Address } from "@sordini/client/internal";
-import { type ApacheKafkaNode, startApacheKafka } from "../apache-kafka.ts";
+import { type ApacheKafkaNode, startApacheKafka } from "@sordini/toolkit/apache-kafka";
 import { kafkaClassPath } from "../clients/java.ts";
 
 /** The listeners of a node under test, which has the id 1. */

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client } from "@sordini/client";
-import type { Chance } from "@sordini/sim";
 import type { Cluster } from "@sordini/testing";
+import type { Chance } from "@sordini/toolkit/chance";
 import { apis } from "@sordini/wire";
 import { ExactConnection } from "@sordini/client/internal";
 import { until } from "../until.ts";

@@ -1,7 +1,7 @@
 // `npm run task compat:exactly-once`: consume-process-produce while brokers and workers are killed.
 
 import { parseArgs } from "node:util";
-import { UsageError, wholeNumber } from "@sordini/sim";
+import { UsageError, wholeNumber } from "@sordini/toolkit/flags";
 import { MissingRuntimeError } from "../adapter.ts";
 import { targets } from "./killer.ts";
 import { type ExactlyOnceOptions, type ExactlyOnceReport, runExactlyOnce } from "./run.ts";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Client, type Isolation, string } from "@sordini/client";
-import type { ReadRecord } from "@sordini/sim";
+import type { ReadRecord } from "@sordini/toolkit/history";
 
 export const partitions = [0, 1, 2, 3] as const;
 

@@ -1,4 +1,4 @@
-import { checkExactlyOnce, type ReadRecord } from "@sordini/sim";
+import { checkExactlyOnce, type ReadRecord } from "@sordini/toolkit/history";
 
 /** What is stored after a run. The arrays are indexed by partition. */
 export interface Stored {

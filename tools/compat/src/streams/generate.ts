@@ -1,7 +1,7 @@
 // The generator keeps durations small, so that random timestamps often fall on and beside the
 // boundaries of windows and joins. `coverage.ts` counts how often they do.
 
-import { Chance } from "@sordini/sim";
+import { Chance } from "@sordini/toolkit/chance";
 import {
   type Aggregator,
   type Case,

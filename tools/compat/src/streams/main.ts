@@ -2,7 +2,7 @@
 // `@sordini/streams`.
 
 import { parseArgs } from "node:util";
-import { refuse, wholeNumber } from "@sordini/sim";
+import { refuse, wholeNumber } from "@sordini/toolkit/flags";
 import { MissingRuntimeError } from "../adapter.ts";
 import { kafkaVersion } from "../clients/java.ts";
 import { type Case, formatCase } from "./cases.ts";

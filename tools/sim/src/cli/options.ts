@@ -1,8 +1,8 @@
 import { parseArgs } from "node:util";
+import { parseMinutes, refuse, UsageError, wholeNumber } from "@sordini/toolkit/flags";
+import { workerCount } from "@sordini/toolkit/parallelism";
 import { type ProfileName, profileNames } from "../run/profiles.ts";
 import { decidingFiles } from "./branches.ts";
-import { parseMinutes, refuse, UsageError, wholeNumber } from "./flags.ts";
-import { workerCount } from "./parallelism.ts";
 
 /** The random streams use 32 bits of the seed. */
 const seedMax = 2 ** 32 - 1;

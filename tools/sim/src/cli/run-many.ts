@@ -1,9 +1,9 @@
+import { UsageError } from "@sordini/toolkit/flags";
 import { drawProfileScenario } from "../run/profiles.ts";
 import type { SeedResult } from "../run/run-seed.ts";
 import { type PoolOptions, runSeeds } from "../threads/seed-pool.ts";
 import type { SeedThreadOptions } from "../threads/seed-thread.ts";
 import { BranchTally } from "./branches.ts";
-import { UsageError } from "./flags.ts";
 import type { ManyOptions } from "./options.ts";
 import { type SimReport, Tally } from "./tally.ts";
 

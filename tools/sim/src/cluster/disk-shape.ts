@@ -1,7 +1,7 @@
 // The parts of a shape that describe the disks and the limits of the log directories.
 
 import { defaultLimits, type StorageLimits } from "@sordini/storage";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { IoMs, SyncMs } from "./sim-disk.ts";
 
 export const shortTailBytes = 500;

@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 
 /** The part of a shape that decides whether and how replicas move. */
 export interface MoveShape {

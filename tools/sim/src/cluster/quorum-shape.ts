@@ -1,7 +1,7 @@
 import type { Millis } from "@sordini/base";
 import { type ControllerConfig, defaultControllerConfig } from "@sordini/controller";
 import { defaultRaftOptions, type RaftOptions } from "@sordini/raft";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 
 /** The timeouts of a server with the default settings. */
 export const serverTimeouts = {

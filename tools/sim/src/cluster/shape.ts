@@ -3,7 +3,7 @@ import { type ControllerConfig, defaultControllerConfig } from "@sordini/control
 import type { TopicConfig } from "@sordini/metadata";
 import { defaultRaftOptions, type RaftOptions } from "@sordini/raft";
 import type { Durability, LogConfig, StorageLimits } from "@sordini/storage";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { NetworkConfig } from "../network/network.ts";
 import { drawDirectSyncs, drawIo, drawStorage, drawSync, shortTailBytes } from "./disk-shape.ts";
 import { type InstanceFault, instanceFaults } from "./instance-faults.ts";

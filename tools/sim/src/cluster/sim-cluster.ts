@@ -34,7 +34,7 @@ import {
   type VotersAt,
 } from "@sordini/raft";
 import { FileError, KeyValueStoreError } from "@sordini/storage";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import type {
   ClusterView,
   DiskCorruption,

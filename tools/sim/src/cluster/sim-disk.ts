@@ -10,7 +10,7 @@ import {
   MemoryFiles,
   MemoryKeyValueStoreLocation,
 } from "@sordini/storage-testing";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import { LogDirectoryUsers } from "../checkers/log-directory-users.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 

@@ -8,7 +8,7 @@ import {
   type RecordsQuery,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { SimProcess } from "../world/sim-process.ts";
 
 /** The longest time that inspecting a batch takes on a real node's worker thread. */

@@ -43,7 +43,7 @@ import {
   openLogDirectory,
   type StoragePorts,
 } from "@sordini/storage";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import type { NodeView } from "../checkers/cluster-view.ts";
 import type { Listeners } from "../network/listeners.ts";
 import type { KafkaEndpoint } from "../network/kafka-socket.ts";

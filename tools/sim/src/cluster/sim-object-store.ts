@@ -6,7 +6,7 @@ import {
   ObjectStoreError,
 } from "@sordini/object-storage";
 import { listPage } from "@sordini/storage-testing";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
 import type { Counts } from "./counts.ts";

@@ -3,7 +3,7 @@ import type { SchemaChecker } from "@sordini/model/schemas";
 import type { OpenSchemaRegistry } from "@sordini/broker";
 import { createSchemaRegistry } from "@sordini/broker/schemas";
 import { nodeCompression } from "@sordini/compression";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import { unreadableFields } from "../checkers/schemas/registry-state.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 

@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import type { RemoteLimits } from "@sordini/object-storage/feature";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 
 /** The part of a shape that concerns the object store. */
 export interface StoreShape {

@@ -1,7 +1,7 @@
 import { type Consumer, string } from "@sordini/client";
 import { topicByName } from "@sordini/metadata";
+import type { RecordName } from "@sordini/toolkit/history";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import type { RecordName } from "../checkers/history.ts";
 import { rackOf } from "../cluster/shape.ts";
 import { createSdk } from "../workload/sdk-client.ts";
 import { permanentTopic } from "../workload/topics.ts";

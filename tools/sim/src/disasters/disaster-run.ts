@@ -1,9 +1,9 @@
 import { assert, isFailure, type Millis, type NodeId, type Offset } from "@sordini/base";
 import type { ProduceSuccess } from "@sordini/broker";
 import { emptyImage, type Image, type PartitionState, topicByName } from "@sordini/metadata";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
+import type { RecordName } from "@sordini/toolkit/history";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import type { RecordName } from "../checkers/history.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { callerNamed, ClusterClient } from "../workload/cluster-client.ts";
 import { batchOf } from "../workload/load-batches.ts";

@@ -1,8 +1,8 @@
 import { assert, type Offset, recordBatchBytesMax } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
+import type { RecordName } from "@sordini/toolkit/history";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import type { RecordName } from "../checkers/history.ts";
 import { type PlainRecord, plainRecordOf } from "../checkers/remote/records.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { DisasterConsumer } from "./disaster-consumer.ts";

@@ -4,7 +4,7 @@ import { attributesAtByte, batchOverheadBytes, crcAtByte } from "@sordini/record
 import { defaultLimits, logDirectoryName, type PartitionLog } from "@sordini/storage";
 import type { FileOperation } from "@sordini/storage-testing";
 import { readCheckpoint, type ScannedGroup, scanJournal } from "@sordini/storage/journal-readers";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import {
   inspectSegments,
   intactBatchesIn,

@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { Nemesis } from "./nemesis.ts";
 
 /** One kind of fault. */

@@ -5,7 +5,7 @@ import { type PartitionState, partitionsOf, topicsOf } from "@sordini/metadata";
 import type { Message, Peer } from "@sordini/raft";
 import { iterateBatches } from "@sordini/records";
 import { noCleaningProgress } from "@sordini/replication";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import { NodePeers } from "../network/node-peers.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";

@@ -1,5 +1,5 @@
 import { assert, type Millis } from "@sordini/base";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { clusteredRot, misdirectedWrite } from "./bit-rot.ts";
 import { diskFaults } from "./disk-faults.ts";
 import type { Action, Fault } from "./fault.ts";

@@ -1,5 +1,5 @@
 import type { Millis, NodeId } from "@sordini/base";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { LeadershipListener, SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import type { Topics } from "../workload/topics.ts";

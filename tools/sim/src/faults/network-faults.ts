@@ -1,7 +1,7 @@
 import { type Millis, type NodeId, shuffled } from "@sordini/base";
 import { offsetsTopic } from "@sordini/broker";
 import { partitionsOf, topicByName } from "@sordini/metadata";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { LinkDelay } from "../network/network.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";

@@ -1,5 +1,5 @@
 import type { Millis, NodeId } from "@sordini/base";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
 import { overload } from "./overload-faults.ts";

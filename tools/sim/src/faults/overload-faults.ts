@@ -1,5 +1,5 @@
 import { type Millis, type NodeId, shuffled } from "@sordini/base";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Fault } from "./fault.ts";
 

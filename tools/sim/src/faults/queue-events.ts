@@ -1,6 +1,6 @@
 import { type NodeId, shuffled } from "@sordini/base";
 import { partitionsOf, type PartitionState, topicsOf } from "@sordini/metadata";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { ClusterClient } from "../workload/cluster-client.ts";
 import { submitMs } from "../workload/moves/commands.ts";

@@ -1,5 +1,5 @@
 import { attributesAtByte } from "@sordini/records";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { StoredBatch } from "../checkers/segment-files.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 

@@ -1,6 +1,6 @@
 import { partitionsOf, topicByName } from "@sordini/metadata";
 import { MemoryFiles } from "@sordini/storage-testing";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import { dropsTombstones } from "../cluster/shape.ts";
 import { logDirectory, type SimNode } from "../cluster/sim-node.ts";
 import { ClusterClient } from "../workload/cluster-client.ts";

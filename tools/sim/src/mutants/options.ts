@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util";
-import { UsageError } from "../cli/flags.ts";
+import { UsageError } from "@sordini/toolkit/flags";
+import { workerCount } from "@sordini/toolkit/parallelism";
 import { parseProfile } from "../cli/options.ts";
-import { workerCount } from "../cli/parallelism.ts";
 import type { ProfileName } from "../run/profiles.ts";
 import type { Mutant } from "./mutant.ts";
 

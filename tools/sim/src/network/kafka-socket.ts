@@ -10,8 +10,8 @@ import {
 import type { KafkaServer, Transport } from "@sordini/kafka-listener";
 import { plaintextIdentity } from "@sordini/security";
 import type { SaslConnection, ServerSession } from "@sordini/security/sasl";
+import type { Chance } from "@sordini/toolkit/chance";
 import { type Api, decodeResponse, encodeRequest } from "@sordini/wire";
-import type { Chance } from "../chance.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { Connection } from "./connection.ts";
 import type { Network } from "./network.ts";

@@ -1,5 +1,5 @@
 import type { Millis, NodeId } from "@sordini/base";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
 import type { ListenerRole } from "./listeners.ts";

@@ -1,7 +1,7 @@
 import { assert, crc32c, type Millis, randomUuid } from "@sordini/base";
 import { type BackupSummary, SordiniError } from "@sordini/client";
 import { nodeCompression } from "@sordini/compression";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { BackupPeriod } from "../checkers/one-instant.ts";
 import type { Shape } from "../cluster/shape.ts";

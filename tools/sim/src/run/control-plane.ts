@@ -1,6 +1,6 @@
 import { assert, type Millis } from "@sordini/base";
 import { encodeRecords } from "@sordini/metadata";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { hasManyPartitions } from "../cluster/shape.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";

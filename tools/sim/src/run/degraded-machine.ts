@@ -1,6 +1,6 @@
 import { type Millis, type NodeId, shuffled } from "@sordini/base";
 import { brokersOf, hostOf, partitionsOf, topicByName } from "@sordini/metadata";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { checkNoneDegraded, checkWriteTime } from "../checkers/write-liveness.ts";
 import { hasManyPartitions } from "../cluster/shape.ts";

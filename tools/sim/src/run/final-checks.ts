@@ -7,9 +7,9 @@ import {
   topicsOf,
 } from "@sordini/metadata";
 import type { PartitionLog } from "@sordini/storage";
+import { checkHistory } from "@sordini/toolkit/history";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { checkLogsAgree, findDivergence } from "../checkers/convergence.ts";
-import { checkHistory } from "../checkers/log-history.ts";
 import { checkProducerState } from "../checkers/producer-state.ts";
 import { isStoreTopic } from "../checkers/remote/history.ts";
 import { findUnrepaired, type StoredLog } from "../checkers/repairs.ts";

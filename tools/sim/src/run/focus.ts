@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { drawShape, type ShapeOverrides } from "../cluster/shape.ts";
 import { drawActionsOf } from "../faults/index.ts";
 import { World } from "../world/world.ts";

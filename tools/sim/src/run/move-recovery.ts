@@ -11,7 +11,7 @@ import {
   serverConfigValue,
   topicsOf,
 } from "@sordini/metadata";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { findUnraised } from "../checkers/moves/factor-checker.ts";
 import { findImbalance, findRemovedReplica } from "../checkers/moves/layout.ts";

@@ -3,7 +3,7 @@ import { brokersOf, isInternalTopic, topicByName } from "@sordini/metadata";
 import { schemasTopic } from "@sordini/model/schemas";
 import { iterateBatches } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { checkDegradations, findLeftover, offlinePartitions } from "../checkers/false-alarms.ts";
 import { inspectSegments } from "../checkers/segment-files.ts";

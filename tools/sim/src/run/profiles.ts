@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { drawShape, keepsAll, type ShapeOverrides } from "../cluster/shape.ts";
 import { fastSync, instantIo } from "../cluster/sim-disk.ts";
 import { diskFaults } from "../faults/disk-faults.ts";

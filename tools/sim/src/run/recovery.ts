@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { ClusterClient } from "../workload/cluster-client.ts";
 import { submitMs } from "../workload/moves/commands.ts";
 import { MoveRecovery } from "./move-recovery.ts";

@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { runDisasters } from "../disasters/run-disasters.ts";
 import { injectFaults } from "../faults/index.ts";

@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { drawShape, type Shape, withManyPartitions } from "../cluster/shape.ts";
 import type { Action } from "../faults/fault.ts";
 import { drawActions, drawSparseFailovers } from "../faults/index.ts";

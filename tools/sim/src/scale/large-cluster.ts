@@ -1,7 +1,7 @@
 import { isFailure, type Millis, type NodeId } from "@sordini/base";
 import type { Broker } from "@sordini/broker";
 import { type AdminCommand, brokersOf, isLive, type NewTopic } from "@sordini/metadata";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { drawShape, type Shape, withManyPartitions } from "../cluster/shape.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { ClusterClient, callerNamed } from "../workload/cluster-client.ts";

@@ -1,4 +1,4 @@
-import { markdownTable } from "../cli/markdown-table.ts";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import type { ClusterSize } from "./large-cluster.ts";
 import type { Measurement } from "./scenarios.ts";
 

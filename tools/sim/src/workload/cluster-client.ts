@@ -8,7 +8,7 @@ import {
 } from "@sordini/base";
 import type { Broker, Caller, TopicDescription } from "@sordini/broker";
 import { type AdminCommand, partitionOf, type ReplyTo } from "@sordini/metadata";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { listenerName } from "../cluster/sim-node.ts";
 import { call, type CallResult } from "../network/call.ts";

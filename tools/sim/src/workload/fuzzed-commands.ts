@@ -1,5 +1,5 @@
 import type { AdminCommand, ConfigResource } from "@sordini/metadata";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 
 /**
  * Returns a well-formed command with invalid values. The controller must reject it, so no model

@@ -1,5 +1,5 @@
 import type { AdminCommand } from "@sordini/metadata";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import { sessionMs } from "../cluster/shape.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { type ErrorName, isFailure, type Millis } from "@sordini/base";
 import type { PartitionFailure, ProduceSuccess } from "@sordini/broker";
-import type { RecordName } from "../checkers/history.ts";
+import type { RecordName } from "@sordini/toolkit/history";
 import { keepsRecords } from "../cluster/shape.ts";
 import { callerNamed, type Location, type PartitionName } from "./cluster-client.ts";
 import { batchOf, rebuiltBatchOf } from "./load-batches.ts";

@@ -9,8 +9,8 @@ import {
   lastOffsetDeltaAtByte,
   recordCountAtByte,
 } from "@sordini/records";
-import type { RecordName } from "../checkers/history.ts";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
+import type { RecordName } from "@sordini/toolkit/history";
 
 /** The codecs to draw from. Most batches are uncompressed, because the others cost broker time. */
 export const loadCodecs: readonly CompressionCodec[] = ["none", "none", "none", "gzip", "lz4"];

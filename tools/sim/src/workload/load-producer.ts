@@ -1,6 +1,6 @@
 import { type ErrorName, failure, isFailure, type Millis, type Timer } from "@sordini/base";
 import type { PartitionFailure, ProduceSuccess } from "@sordini/broker";
-import type { RecordName } from "../checkers/history.ts";
+import type { RecordName } from "@sordini/toolkit/history";
 import type { Connection } from "../network/connection.ts";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import {

@@ -1,6 +1,6 @@
 import type { PartitionRef } from "@sordini/metadata";
 import { type Millis, type TopicId, utf8Decode } from "@sordini/base";
-import { type HistoryEvent, type RecordName, unknownRecord } from "../checkers/history.ts";
+import { type HistoryEvent, type RecordName, unknownRecord } from "@sordini/toolkit/history";
 import type { World } from "../world/world.ts";
 
 /** Records the history of what clients did and saw. */

@@ -1,8 +1,8 @@
 import type { TopicId } from "@sordini/base";
 import { type Producer, SordiniError } from "@sordini/client";
 import { topicByName } from "@sordini/metadata";
+import type { RecordName } from "@sordini/toolkit/history";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import type { RecordName } from "../checkers/history.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 import { ClusterClient } from "./cluster-client.ts";

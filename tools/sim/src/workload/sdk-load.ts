@@ -1,6 +1,6 @@
 import { SordiniError } from "@sordini/client";
 import { topicByName } from "@sordini/metadata";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 import { loadCodecs } from "./load-batches.ts";

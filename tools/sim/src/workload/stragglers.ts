@@ -1,7 +1,7 @@
 import type { Offset } from "@sordini/base";
 import { baseOffsetAt } from "@sordini/records";
 import { LogCorruptError, type PartitionLog, asStorageError } from "@sordini/storage";
-import { Chance } from "../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimProcess } from "../world/sim-process.ts";

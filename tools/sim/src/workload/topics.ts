@@ -1,6 +1,6 @@
 import type { AdminCommand, ConfigResource } from "@sordini/metadata";
 import { configsOf, topicByName } from "@sordini/metadata";
-import type { Chance } from "../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { TopicResponse, TopicCall } from "../checkers/metadata/topic-model.ts";
 import { topicWithChosenFactor } from "../checkers/moves/factor-checker.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";

@@ -1,7 +1,7 @@
+import { UsageError } from "@sordini/toolkit/flags";
+import { workerCount } from "@sordini/toolkit/parallelism";
 import { describe, expect, test } from "vitest";
-import { UsageError } from "../../src/cli/flags.ts";
 import { parseSimCommand } from "../../src/cli/options.ts";
-import { workerCount } from "../../src/cli/parallelism.ts";
 
 function parse(line: string) {
   return parseSimCommand(line.split(" "), 77);

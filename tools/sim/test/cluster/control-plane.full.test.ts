@@ -1,8 +1,8 @@
 import { defaultControllerConfig } from "@sordini/controller";
 import { encodeRecords } from "@sordini/metadata";
 import { defaultRaftOptions, type LogId } from "@sordini/raft";
+import { Chance } from "@sordini/toolkit/chance";
 import { describe, expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import type { SimNode } from "../../src/cluster/sim-node.ts";
 import { copyMetadata } from "../../src/faults/metadata-rollback.ts";
 import { starve } from "../../src/faults/overload-faults.ts";

@@ -1,8 +1,8 @@
 import { defaultControllerConfig } from "@sordini/controller";
 import { brokersOf, topicByName } from "@sordini/metadata";
 import { defaultRaftOptions } from "@sordini/raft";
+import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import { serverTimeouts } from "../../src/cluster/quorum-shape.ts";
 import type { Shape } from "../../src/cluster/shape.ts";
 import { endDegradation, degradationNames } from "../../src/faults/degradation-faults.ts";

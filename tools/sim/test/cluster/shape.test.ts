@@ -1,6 +1,6 @@
+import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
 import { emptyImage, type TopicConfig, topicConfig } from "@sordini/metadata";
-import { Chance } from "../../src/chance.ts";
 import { drawShape, staticConfigsOf } from "../../src/cluster/shape.ts";
 
 /** The topic settings that shapes deliberately do not vary, each with the reason. */

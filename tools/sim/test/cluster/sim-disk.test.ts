@@ -1,7 +1,7 @@
 import { assert } from "@sordini/base";
 import { FileError, KeyValueStoreError, readWhole, withFile } from "@sordini/storage";
+import { Chance } from "@sordini/toolkit/chance";
 import { describe, expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import { instantIo, SimDisk } from "../../src/cluster/sim-disk.ts";
 import { SimProcess } from "../../src/world/sim-process.ts";
 import { World } from "../../src/world/world.ts";

@@ -1,5 +1,5 @@
 import { topicByName } from "@sordini/metadata";
-import { Chance } from "../../src/chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import type { StateChecker } from "../../src/checkers/cluster-view.ts";
 import { drawShape, type Shape } from "../../src/cluster/shape.ts";
 import { SimCluster, type SimPipeline } from "../../src/cluster/sim-cluster.ts";

@@ -1,5 +1,5 @@
+import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import { Nemesis } from "../../src/faults/nemesis.ts";
 import {
   liveRot,

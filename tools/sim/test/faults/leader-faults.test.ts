@@ -1,6 +1,6 @@
 import { partitionOf, type PartitionState, topicByName } from "@sordini/metadata";
+import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import { faults } from "../../src/faults/index.ts";
 import { Nemesis } from "../../src/faults/nemesis.ts";
 import { permanentTopic, Topics } from "../../src/workload/topics.ts";

@@ -1,7 +1,7 @@
 import { replicasOn } from "@sordini/metadata";
 import type { Peer } from "@sordini/raft";
+import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import { Nemesis } from "../../src/faults/nemesis.ts";
 import { Topics } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";

@@ -1,5 +1,5 @@
+import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import { Nemesis } from "../../src/faults/nemesis.ts";
 import { quorumFaults } from "../../src/faults/quorum-faults.ts";
 import { Topics } from "../../src/workload/topics.ts";

@@ -1,6 +1,6 @@
+import { UsageError } from "@sordini/toolkit/flags";
+import { workerCount } from "@sordini/toolkit/parallelism";
 import { expect, test } from "vitest";
-import { UsageError } from "../../src/cli/flags.ts";
-import { workerCount } from "../../src/cli/parallelism.ts";
 import { chooseMutants, parseMutantsOptions } from "../../src/mutants/options.ts";
 import { offByOne } from "./mutants.ts";
 

@@ -1,9 +1,9 @@
 import { assert, type Failure, isFailure, isRetriable } from "@sordini/base";
 import { type BrokerApi, fetchOnce, type RequestContext } from "@sordini/broker";
 import { type Acl, topicByName } from "@sordini/metadata";
+import { Chance } from "@sordini/toolkit/chance";
 import { apis } from "@sordini/wire";
 import { beforeAll, beforeEach, expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import { listenerName } from "../../src/cluster/sim-node.ts";
 import { KafkaSocket } from "../../src/network/kafka-socket.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";

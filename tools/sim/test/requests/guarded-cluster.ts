@@ -4,9 +4,9 @@ import type { Action, Authorizer, Broker, Caller, CompletedRequest } from "@sord
 import { topicByName } from "@sordini/metadata";
 import { BatchBuilder } from "@sordini/records";
 import { type ConnectionIdentity, plaintextIdentity } from "@sordini/security";
+import { Chance } from "@sordini/toolkit/chance";
 import { type Api, apis, sdkSoftwareName } from "@sordini/wire";
 import { type Exchange, sendCall } from "../../src/authorization/index.ts";
-import { Chance } from "../../src/chance.ts";
 import type { Shape } from "../../src/cluster/shape.ts";
 import { type KafkaEndpoint, KafkaSocket } from "../../src/network/kafka-socket.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";

@@ -1,9 +1,9 @@
 import { crc32c, errorCode } from "@sordini/base";
 import type { QuotaChange } from "@sordini/client";
 import { BatchBuilder } from "@sordini/records";
+import { Chance } from "@sordini/toolkit/chance";
 import { apis } from "@sordini/wire";
 import { beforeEach, describe, expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import { KafkaSocket } from "../../src/network/kafka-socket.ts";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import type { SimProcess } from "../../src/world/sim-process.ts";

@@ -1,5 +1,5 @@
+import { Chance } from "@sordini/toolkit/chance";
 import { describe, expect, inject, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import { runMany } from "../../src/cli/run-many.ts";
 import { missingFrom, Tally } from "../../src/cli/tally.ts";
 import type { ShapeOverrides } from "../../src/cluster/shape.ts";

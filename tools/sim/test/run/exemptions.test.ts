@@ -1,7 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import { type PartitionState, topicByName } from "@sordini/metadata";
+import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import type { SimCluster } from "../../src/cluster/sim-cluster.ts";
 import { Nemesis } from "../../src/faults/nemesis.ts";
 import { Exemptions } from "../../src/run/exemptions.ts";

@@ -1,5 +1,5 @@
+import { Chance } from "@sordini/toolkit/chance";
 import { describe, expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import type { Action } from "../../src/faults/fault.ts";
 import { faults } from "../../src/faults/index.ts";
 import { drawScenario } from "../../src/run/scenario.ts";

@@ -1,6 +1,6 @@
 import { type ConsumerOptions, type Handler, RetryAfter, type RunOptions } from "@sordini/client";
+import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
-import { Chance } from "../../src/chance.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 import { GroupFixture, type Order, orders, ordersPartition, withCluster } from "./fixture.ts";
 

@@ -1,7 +1,7 @@
 import { joinBytes } from "@sordini/base";
+import type { Chance } from "@sordini/toolkit/chance";
 import * as wire from "@sordini/wire";
 import { type Api, apis, decodeResponse, encodeResponse, type RequestHeader } from "@sordini/wire";
-import type { Chance } from "../../src/chance.ts";
 
 const leaderNotAvailable = 5;
 const notLeader = 6;

@@ -1,4 +1,4 @@
-import type { Chance } from "../../src/chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { SimCluster } from "../../src/cluster/sim-cluster.ts";
 import { FaultProxy } from "../cluster/fault-proxy.ts";
 import { withRetriableError } from "./retriable-errors.ts";

@@ -1,7 +1,7 @@
 import { ClusterClient } from "@sordini/client/internal";
 import { defaultControllerConfig } from "@sordini/controller";
 import { defaultRaftOptions } from "@sordini/raft";
-import { Chance } from "../../src/chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { keepsAll, type Shape } from "../../src/cluster/shape.ts";
 import { asKafka3 } from "../../src/network/kafka3-view.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";

@@ -1,6 +1,6 @@
+import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
 import type { SordiniError } from "@sordini/client";
-import { Chance } from "../../src/chance.ts";
 import { drawShape, keepsAll } from "../../src/cluster/shape.ts";
 import { SimCluster } from "../../src/cluster/sim-cluster.ts";
 import { createSdk } from "../../src/workload/sdk-client.ts";

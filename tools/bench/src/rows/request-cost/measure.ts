@@ -1,7 +1,7 @@
 import { Session } from "node:inspector/promises";
 import type { HeapProfiler, Profiler, Runtime } from "node:inspector";
 import { basename } from "node:path";
-import { markdownTable } from "@sordini/sim/markdown-table";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import { type Figures, log } from "../../measuring/row.ts";
 import { Clients, type Workload } from "./clients.ts";
 import { brokerIds, MemoryCluster } from "./cluster.ts";

@@ -44,7 +44,7 @@ async function withStore(
 ): Promise<Samples> {
   // Servers have this flag too. Without it, Node collects garbage too often with many Buffers.
   setFlagsFromString("--external-memory-accounted-in-global-limit");
-  const { startSeaweedForCommand } = await import("@sordini/chaos/seaweedfs");
+  const { startSeaweedForCommand } = await import("@sordini/toolkit/seaweedfs");
   await using seaweed = await startSeaweedForCommand();
   // With less than 64 MiB, the local tail would hold all of a tiered partition.
   const bytes = Math.max(64, Math.ceil(384 * settings.scale)) * mebibyte;

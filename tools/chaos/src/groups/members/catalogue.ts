@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { UsageError } from "@sordini/sim/flags";
+import { UsageError } from "@sordini/toolkit/flags";
 
 const { PYTHON: python = "python3" } = process.env;
 const node = [process.execPath, "--disable-warning=TimeoutNegativeWarning"];

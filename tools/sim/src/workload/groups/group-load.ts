@@ -1,5 +1,5 @@
 import { partitionsOf, type PartitionState, topicByName } from "@sordini/metadata";
-import { Chance } from "../../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { Commits } from "../../checkers/groups/commits.ts";
 import { Ownership } from "../../checkers/groups/ownership.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";

@@ -5,7 +5,7 @@ import {
   type PartitionState,
   topicByName,
 } from "@sordini/metadata";
-import { Chance } from "../../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import type { CommittedLog } from "../../checkers/committed-log.ts";
 import { Incarnations } from "../../checkers/groups/incarnations.ts";
 import { lastCommitsOf } from "../../checkers/groups/key-order.ts";

@@ -5,7 +5,7 @@ import {
   SordiniError,
   type TopicPartition,
 } from "@sordini/client";
-import type { Chance } from "../../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { Incarnations } from "../../checkers/groups/incarnations.ts";
 import type { Processing, Tenure } from "../../checkers/groups/processing.ts";
 import { rackOf } from "../../cluster/shape.ts";

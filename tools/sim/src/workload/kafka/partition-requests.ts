@@ -10,8 +10,8 @@ import { type Acks, metadataCatchUpMsMax } from "@sordini/broker";
 import { nodeCompression } from "@sordini/compression";
 import { partitionOf } from "@sordini/metadata";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
+import type { RecordName } from "@sordini/toolkit/history";
 import { apis } from "@sordini/wire";
-import type { RecordName } from "../../checkers/history.ts";
 import {
   checkPipelinedRequests,
   type ProduceOutcome,

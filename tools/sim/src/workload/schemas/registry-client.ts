@@ -1,6 +1,6 @@
 import { compatibilityLevels } from "@sordini/model/schemas";
 import { type SchemaRegistry, SordiniError } from "@sordini/client";
-import { Chance } from "../../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import type { RegistryHistory } from "../../checkers/schemas/registry-history.ts";
 import type { Content, RegistryState } from "../../checkers/schemas/registry-state.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";

@@ -2,8 +2,8 @@ import { type ErrorName, errorName, type Offset, recordBatchBytesMax } from "@so
 import { nodeCompression } from "@sordini/compression";
 import { type PartitionState, topicByName } from "@sordini/metadata";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
+import type { RecordName } from "@sordini/toolkit/history";
 import { apis } from "@sordini/wire";
-import type { RecordName } from "../../checkers/history.ts";
 import type { Access } from "../../checkers/security/security-state.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { batchOf } from "../load-batches.ts";

@@ -1,6 +1,6 @@
 import { offsetsTopic, transactionStateTopic } from "@sordini/broker";
 import { partitionsOf, type PartitionState, topicsOf } from "@sordini/metadata";
-import type { Chance } from "../../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { ReplicationChecker } from "../../checkers/replication/replication-checker.ts";
 import { isShareTopic, jobPartitions } from "../../checkers/share/history.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";

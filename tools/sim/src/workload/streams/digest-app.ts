@@ -1,7 +1,7 @@
 import { json, string } from "@sordini/client";
 import { type App, topology, tumbling } from "@sordini/streams";
 import { MemoryStoreProvider, planOf, startInstance } from "@sordini/streams/internal";
-import type { Chance } from "../../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import { appName, appTopics, visitSettings } from "../../checkers/streams/app.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";

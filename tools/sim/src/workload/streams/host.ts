@@ -1,5 +1,5 @@
 import type { RecordDeletion } from "@sordini/client";
-import type { Chance } from "../../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import { optionalStores, type Version } from "../../checkers/streams/app.ts";
 import type { LocalEntries } from "../../checkers/streams/results.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";

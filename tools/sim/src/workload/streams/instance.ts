@@ -13,7 +13,7 @@ import {
   startInstance,
   type StorePartition,
 } from "@sordini/streams/internal";
-import { Chance } from "../../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import { appTopics, type Version } from "../../checkers/streams/app.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";

@@ -7,7 +7,7 @@ import {
   type StorePartition,
   type StoreProvider,
 } from "@sordini/streams/internal";
-import type { Chance } from "../../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import type { LocalEntries } from "../../checkers/streams/results.ts";
 
 interface Write {

@@ -8,7 +8,7 @@ import {
   topicsOf,
 } from "@sordini/metadata";
 import type { StorePartition } from "@sordini/streams/internal";
-import { Chance } from "../../chance.ts";
+import { Chance } from "@sordini/toolkit/chance";
 import type { ReplicationChecker } from "../../checkers/replication/replication-checker.ts";
 import {
   alarmBytesMax,

@@ -7,10 +7,10 @@ import {
 } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import { iterateBatches, iterateRecords, readMarker, recordBytesOf } from "@sordini/records";
+import type { CommittedRead } from "@sordini/toolkit/history";
 import { apis } from "@sordini/wire";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import { type PlainRecord, plainRecordOf } from "../../checkers/remote/records.ts";
-import type { CommittedRead } from "../../checkers/transactions/history.ts";
 import { rackOf } from "../../cluster/shape.ts";
 import type { Response } from "../../network/kafka-socket.ts";
 import type { PartitionName } from "../cluster-client.ts";

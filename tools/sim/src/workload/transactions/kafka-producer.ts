@@ -9,9 +9,9 @@ import {
 import type { ProducerIdentity, TransactionResult, TransactionVersion } from "@sordini/model";
 import { nodeCompression } from "@sordini/compression";
 import { BatchBuilder } from "@sordini/records";
+import type { TransactionOutcome } from "@sordini/toolkit/history";
 import { apis, zeroUuid } from "@sordini/wire";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
-import type { TransactionOutcome } from "../../checkers/transactions/history.ts";
 import type { Location, PartitionName } from "../cluster-client.ts";
 import { loadCodecs } from "../load-batches.ts";
 import { type CoordinatorKey, type KafkaClient, transactionKeyType } from "./kafka-client.ts";

@@ -5,7 +5,7 @@ import type {
   TransactionalWrite,
   TransactionHistory,
   TransactionOutcome,
-} from "../../checkers/transactions/history.ts";
+} from "@sordini/toolkit/history";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import type { PartitionName } from "../cluster-client.ts";
 import { compactedTopic, nameOf } from "./transaction-topics.ts";

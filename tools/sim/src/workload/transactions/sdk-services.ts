@@ -8,7 +8,7 @@ import {
   type TransactionalProducer,
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
-import type { TransactionOutcome } from "../../checkers/transactions/history.ts";
+import type { TransactionOutcome } from "@sordini/toolkit/history";
 import type { SimProcess } from "../../world/sim-process.ts";
 import { createSdk } from "../sdk-client.ts";
 import { copierGroup } from "./applications.ts";

@@ -1,10 +1,13 @@
 import { offsetsTopic, transactionStateTopic } from "@sordini/broker";
 import { partitionsOf, type PartitionState, topicByName } from "@sordini/metadata";
+import {
+  checkExactlyOnce,
+  checkTransactions,
+  type CommittedRead,
+  type ReadRecord,
+  type Violation,
+} from "@sordini/toolkit/history";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
-import type { Violation } from "../../checkers/log-history.ts";
-import { checkTransactions } from "../../checkers/transactions/atomic-visibility.ts";
-import { checkExactlyOnce } from "../../checkers/transactions/exactly-once.ts";
-import type { CommittedRead, ReadRecord } from "../../checkers/transactions/history.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient, type PartitionName } from "../cluster-client.ts";
 import type { PartitionTruth } from "../groups/sdk-group.ts";

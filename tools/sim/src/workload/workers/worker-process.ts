@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import { type Job, NonRetriableError, type Queue, RetryAfter } from "@sordini/client";
-import type { Chance } from "../../chance.ts";
+import type { Chance } from "@sordini/toolkit/chance";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import { jobsTopic } from "../../checkers/share/history.ts";
 import type { ObservedWorker, Outage, Run, WorkerHistory } from "../../checkers/workers/history.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Chance } from "../src/index.ts";
+import { Chance } from "../src/chance.ts";
 
 test("the same seed produces the same values, within the bounds", () => {
   const choices = (seed: number) => {

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { workerCount } from "../../src/cli/parallelism.ts";
+import { workerCount } from "../src/parallelism.ts";
 
 test.each([
   { cores: 2, gibibytes: 7, extra: 0, workers: 2 },

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { type HistoryEvent, checkHistory, unknownRecord, violationsMax } from "../../src/index.ts";
+import { type HistoryEvent, unknownRecord } from "../src/history/history.ts";
+import { checkHistory, violationsMax } from "../src/history/log-history.ts";
 
 // Histories have one producer and are written in this notation:
 //

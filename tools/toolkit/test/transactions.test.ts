@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { violationsMax } from "../../src/checkers/log-history.ts";
-import { checkTransactions } from "../../src/checkers/transactions/atomic-visibility.ts";
-import { checkExactlyOnce } from "../../src/checkers/transactions/exactly-once.ts";
+import { violationsMax } from "../src/history/log-history.ts";
+import { checkTransactions } from "../src/history/transactions/atomic-visibility.ts";
+import { checkExactlyOnce } from "../src/history/transactions/exactly-once.ts";
 import type {
   CommittedRead,
   RecordedTransaction,
   TransactionOutcome,
-} from "../../src/checkers/transactions/history.ts";
+} from "../src/history/transactions/history.ts";
 
 /** The write "a3" is at offset 3 of partition a. "a?" has no offset, and "a3=k" has the key k. */
 function transaction(outcome: TransactionOutcome, ...writes: string[]): RecordedTransaction {
