@@ -6,8 +6,8 @@ import {
   installCondaProgram,
   installPostgres,
   installPythonProgram,
-} from "@sordini/compat/installers";
-import { installKafkaScripts } from "@sordini/compat/kafka-scripts";
+} from "@sordini/toolkit/installers";
+import { installKafkaScripts } from "@sordini/toolkit/kafka-scripts";
 
 /** What an installed prerequisite adds to the environment of a page's shell. */
 export interface Installation {

@@ -1,5 +1,5 @@
-import { kafkaVersion } from "@sordini/compat/java";
 import { acceptedDifferences } from "@sordini/compat/accepted-differences";
+import { kafkaVersion } from "@sordini/toolkit/java";
 import { generatedNote } from "./markdown.ts";
 
 /** Returns the text of docs/migrate/protocol-differences.md. */

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { installDirectory, run } from "@sordini/compat/install";
+import { installDirectory, run } from "@sordini/toolkit/install";
 
 const instrumenterPackage = "@stryker-mutator/instrumenter";
 const instrumenterVersion = "10.1.1";

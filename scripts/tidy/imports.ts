@@ -60,9 +60,7 @@ export function packagesImportNoTools({ packages }: Repository): string[] {
 }
 
 function allowedImports(id: string): readonly string[] {
-  const allowed = rules.packageRules[id]?.imports ?? [];
-  if (allowed !== "anything") return allowed;
-  return Object.keys(rules.packageRules).filter((other) => other !== id);
+  return rules.packageRules[id]?.imports ?? [];
 }
 
 /** Checks that each package imports only what its row allows, and only through public entries. */

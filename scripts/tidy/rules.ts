@@ -11,7 +11,7 @@ export type Purity = "pure" | "ported" | "edge";
 export interface PackageRule {
   readonly purity: Purity;
   /** The only packages whose public entries this package may import. */
-  readonly imports: readonly string[] | "anything";
+  readonly imports: readonly string[];
   /** The further packages that only its tests may import. */
   readonly testImports?: readonly string[];
 }
@@ -214,7 +214,6 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "server",
       "testing",
       "toolkit",
-      "compat",
       "release",
       "object-storage",
       "cli",
@@ -242,7 +241,30 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   toolkit: { purity: "edge", imports: ["base", "wire", "client", "server", "testing"] },
   release: { purity: "edge", imports: ["platform", "console"], testImports: ["base", "model"] },
-  bench: { purity: "edge", imports: "anything" },
+  bench: {
+    purity: "edge",
+    imports: [
+      "base",
+      "records",
+      "wire",
+      "compression",
+      "metadata",
+      "storage",
+      "storage-testing",
+      "object-storage",
+      "security",
+      "broker",
+      "peers",
+      "kafka-listener",
+      "client",
+      "streams",
+      "server",
+      "testing",
+      "release",
+      "toolkit",
+      "sim", // Only the cases of the authorization matrix, whose cost to a node it measures.
+    ],
+  },
 };
 
 /** The directories of ported packages that must be pure. */
@@ -309,7 +331,6 @@ export const testImports: readonly string[] = ["storage-testing"];
 export const edgeTestImports: readonly string[] = [
   "testing",
   "compat",
-  "sim",
   "client",
   "wire",
   "platform",

@@ -2,7 +2,7 @@
 
 import { existsSync, statfsSync } from "node:fs";
 import { availableParallelism, cpus, tmpdir } from "node:os";
-import { installDirectory } from "@sordini/compat/install";
+import { installDirectory } from "@sordini/toolkit/install";
 import { markdownTable } from "@sordini/toolkit/markdown-table";
 import { catalog } from "./catalog.ts";
 import { missingOf } from "./measuring/needs.ts";

@@ -258,11 +258,6 @@ export class NotTestedError extends Error {
   override readonly name = "NotTestedError";
 }
 
-/** Reports that a program such as `go` is not installed. The clients that need it are skipped. */
-export class MissingRuntimeError extends Error {
-  override readonly name = "MissingRuntimeError";
-}
-
 /** Returns the error for an operation that an adapter omits. */
 export function missingOperation(operation: string): NotTestedError {
   return new NotTestedError(`The adapter does not implement ${operation}.`);

@@ -5,11 +5,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client, string } from "@sordini/client";
 import { startCluster } from "@sordini/testing";
+import { connectorsVersion, javaCommand } from "@sordini/toolkit/java";
+import { Program } from "@sordini/toolkit/program";
+import { until } from "@sordini/toolkit/until";
 import { assertEqual } from "./checks/context.ts";
 import { outcomeOf, type Result } from "./checks/run-checks.ts";
-import { connectorsVersion, javaCommand } from "./clients/java.ts";
-import { Program } from "./frameworks.ts";
-import { until } from "./until.ts";
 
 const settings = `
 clusters = source, target

@@ -1,4 +1,4 @@
-import { connectorsVersion, kafkaVersion } from "./clients/java.ts";
+import { connectorsVersion, kafkaVersion } from "@sordini/toolkit/java";
 import type { Result } from "./checks/run-checks.ts";
 import type { Clusters } from "./clusters.ts";
 import { runFrameworks } from "./frameworks.ts";

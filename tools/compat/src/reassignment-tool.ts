@@ -1,8 +1,8 @@
 import { Client } from "@sordini/client";
+import { javaCommand } from "@sordini/toolkit/java";
+import { until } from "@sordini/toolkit/until";
 import type { Result } from "./checks/run-checks.ts";
-import { javaCommand } from "./clients/java.ts";
 import { runToolCall, type ToolCall } from "./tools.ts";
-import { until } from "./until.ts";
 
 const tool = "kafka-reassign-partitions.sh";
 const topic = "moving";

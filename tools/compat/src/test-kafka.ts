@@ -6,7 +6,7 @@ import { CertificateDirectory } from "@sordini/security/certificates";
 import { type ClusterOptions, freePorts } from "@sordini/testing";
 import { secureCluster } from "@sordini/testing/secure-cluster";
 import { startApacheKafka } from "@sordini/toolkit/apache-kafka";
-import { kafkaClassPath } from "./clients/java.ts";
+import { kafkaClassPath } from "@sordini/toolkit/java";
 
 type Settings = Readonly<Record<string, string>>;
 type Kafka = Awaited<ReturnType<typeof startKafka>>;

@@ -1,13 +1,13 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { run } from "./clients/install.ts";
-import { javaCommand } from "./clients/java.ts";
+import { run } from "@sordini/toolkit/install";
+import { javaCommand } from "@sordini/toolkit/java";
+import { toolClasses } from "@sordini/toolkit/kafka-scripts";
 import { kafkajs } from "./clients/kafkajs.ts";
 import { platformatic } from "./clients/platformatic.ts";
 import type { Result } from "./checks/run-checks.ts";
 import { invoke } from "./checks/context.ts";
-import { toolClasses } from "./kafka-scripts.ts";
 
 /** An invocation of one of Kafka's shell tools. */
 export interface ToolCall {

@@ -4,12 +4,12 @@
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { run } from "@sordini/toolkit/install";
+import { until } from "@sordini/toolkit/until";
 import { type Admin, Kafka, logLevel } from "kafkajs";
-import { run } from "./clients/install.ts";
 import { confluentKafka, kafkaPython } from "./clients/python.ts";
 import { outcomeOf, type Result } from "./checks/run-checks.ts";
 import { assertEqual } from "./checks/context.ts";
-import { until } from "./until.ts";
 
 /** The values that producer.py sends. */
 const messages = Array.from({ length: 30 }, (_, number) => `message ${number}`);

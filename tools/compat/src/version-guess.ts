@@ -1,6 +1,7 @@
 import { join } from "node:path";
+import { run } from "@sordini/toolkit/install";
 import { outcomeOf, type Result } from "./checks/run-checks.ts";
-import { adaptersDirectory, run } from "./clients/install.ts";
+import { adaptersDirectory } from "./clients/adapters-directory.ts";
 
 /**
  * Checks the Kafka version that franz-go derives from the ApiVersions response, which Redpanda

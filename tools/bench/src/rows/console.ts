@@ -1,7 +1,7 @@
 // This file times the console's scans of a whole topic, beside kcat in a pipe. Both sides include
 // the broker's CPU time, and no record matches.
 
-import { run } from "@sordini/compat/install";
+import { run } from "@sordini/toolkit/install";
 import { exitedChildrenSecondsOf, familyCpuSecondsOf } from "../measuring/processes.ts";
 import type { Bench, Row, Samples } from "../measuring/row.ts";
 import { type Contender, takeTurns } from "../measuring/turns.ts";

@@ -3,9 +3,9 @@
 import { readFileSync } from "node:fs";
 import { Client } from "@sordini/client";
 import type { ExactConnectionOptions as Address } from "@sordini/client/internal";
-import { kafkaClassPath, kafkaVersion } from "@sordini/compat/java";
 import * as testing from "@sordini/testing";
 import { startApacheKafka } from "@sordini/toolkit/apache-kafka";
+import { kafkaClassPath, kafkaVersion } from "@sordini/toolkit/java";
 import { addTlsListeners, tlsListenersFrom } from "./tls.ts";
 import type { Version } from "./versions.ts";
 

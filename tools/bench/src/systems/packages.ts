@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { installDirectory, run } from "@sordini/compat/install";
+import { installDirectory, run } from "@sordini/toolkit/install";
 
 /**
  * Returns a function that loads npm packages on which the repository does not depend. They are

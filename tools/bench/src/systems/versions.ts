@@ -6,7 +6,7 @@ import { createRequire } from "node:module";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { installDirectory, run } from "@sordini/compat/install";
+import { installDirectory, run } from "@sordini/toolkit/install";
 import {
   commitOf,
   installCommit,

@@ -1,7 +1,7 @@
 // The entry point of `npm run task chaos:table`, which runs the same faults against either product.
 
 import { execFileSync } from "node:child_process";
-import { kafkaVersion } from "@sordini/compat/java";
+import { kafkaVersion } from "@sordini/toolkit/java";
 import { checkSystemFaults } from "../disks/system-faults.ts";
 import { errorMessageOf } from "../waiting.ts";
 import { measure } from "./measure.ts";

@@ -1,7 +1,7 @@
-import { kafkaClassPath } from "@sordini/compat/java";
 import { createCluster, freePorts } from "@sordini/testing";
 import type { ExactConnectionOptions as Address } from "@sordini/client/internal";
 import { startApacheKafka } from "@sordini/toolkit/apache-kafka";
+import { kafkaClassPath } from "@sordini/toolkit/java";
 import type { Machine } from "../disks/machine.ts";
 import type { Network } from "../network/network.ts";
 

@@ -1,3 +1,4 @@
+import { until } from "@sordini/toolkit/until";
 import { codecs, type ReadRecord } from "../adapter.ts";
 import {
   invoke,
@@ -9,7 +10,6 @@ import {
   assertSameRecords,
   type CheckContext,
 } from "./context.ts";
-import { until } from "../until.ts";
 
 /** Creates a topic with one partition and fills it through Sordini's SDK. */
 async function fill(context: CheckContext, count: number): Promise<void> {

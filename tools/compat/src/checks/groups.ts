@@ -1,3 +1,4 @@
+import { until } from "@sordini/toolkit/until";
 import {
   type Adapter,
   type GroupProtocol,
@@ -13,7 +14,6 @@ import {
   assertEqual,
   type CheckContext,
 } from "./context.ts";
-import { until } from "../until.ts";
 
 const partitions = [0, 1, 2, 3];
 

@@ -1,6 +1,7 @@
 import type { TransactionResult } from "@sordini/model";
 import { Client } from "@sordini/client";
 import { startCluster } from "@sordini/testing";
+import { until } from "@sordini/toolkit/until";
 import type { Adapter } from "../adapter.ts";
 import {
   assertEqual,
@@ -11,7 +12,6 @@ import {
   invoke,
 } from "./context.ts";
 import { DisconnectingProxy } from "./disconnecting-proxy.ts";
-import { until } from "../until.ts";
 
 const partitions = 3;
 

@@ -1,6 +1,7 @@
 import { join } from "node:path";
+import { installDirectory, run } from "@sordini/toolkit/install";
 import type { ClientUnderTest, Partitioner } from "../adapter.ts";
-import { adaptersDirectory, installDirectory, run } from "./install.ts";
+import { adaptersDirectory } from "./adapters-directory.ts";
 import { openStdioAdapter } from "./stdio-adapter.ts";
 
 interface GoClient {

@@ -1,5 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
+import { run } from "@sordini/toolkit/install";
+import { until } from "@sordini/toolkit/until";
 import {
   type Adapter,
   type ClientUnderTest,
@@ -12,8 +14,6 @@ import {
   sessionTimeoutMs,
   UnsupportedError,
 } from "../adapter.ts";
-import { until } from "../until.ts";
-import { run } from "./install.ts";
 import { librdkafkaSettings } from "./librdkafka.ts";
 
 /** The kcat command-line client, as installed on the system. */

@@ -1,15 +1,11 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { installPythonPackage, type PythonPackage } from "@sordini/toolkit/installers";
 import type { ClientUnderTest, Partitioner, Security } from "../adapter.ts";
-import { adaptersDirectory, installDirectory, run } from "./install.ts";
+import { adaptersDirectory } from "./adapters-directory.ts";
 import { librdkafkaSettings } from "./librdkafka.ts";
 import { openStdioAdapter } from "./stdio-adapter.ts";
 
-interface PythonClient {
-  readonly name: string;
-  readonly version: string;
-  /** The arguments of `pip install`: the library at that version, and its codecs. */
-  readonly requirements: readonly string[];
+interface PythonClient extends PythonPackage {
   readonly adapter: string;
   readonly partitioner: Partitioner;
   readonly isIdempotent: boolean;
@@ -43,22 +39,6 @@ function pythonClient(client: PythonClient): PythonClientUnderTest {
       };
     },
   };
-}
-
-/** Installs the client in its own virtual environment, which later runs reuse. */
-export async function installPythonPackage({
-  name,
-  version,
-  requirements,
-}: Pick<PythonClient, "name" | "version" | "requirements">): Promise<string> {
-  const directory = installDirectory(`${name}-${version}`);
-  const python = join(directory, "bin", "python");
-  if (!existsSync(join(directory, "installed"))) {
-    await run("python3", ["-m", "venv", directory]);
-    await run(python, ["-m", "pip", "install", "--quiet", ...requirements]);
-    await run("touch", [join(directory, "installed")]);
-  }
-  return python;
 }
 
 export const confluentKafka = pythonClient({

@@ -1,7 +1,7 @@
 // `npm run compat:diff`: sends the same requests to Apache Kafka and to Sordini.
 
 import { parseArgs } from "node:util";
-import { javaCommand, kafkaVersion } from "../clients/java.ts";
+import { javaCommand, kafkaVersion } from "@sordini/toolkit/java";
 import { acceptedDifferences } from "./accepted-differences.ts";
 import { classify, findDifferences } from "./compare.ts";
 import {

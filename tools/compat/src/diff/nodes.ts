@@ -1,7 +1,7 @@
 import { freePorts, startCluster } from "@sordini/testing";
 import type { ExactConnectionOptions as Address } from "@sordini/client/internal";
 import { type ApacheKafkaNode, startApacheKafka } from "@sordini/toolkit/apache-kafka";
-import { kafkaClassPath } from "../clients/java.ts";
+import { kafkaClassPath } from "@sordini/toolkit/java";
 
 /** The listeners of a node under test, which has the id 1. */
 export interface Listeners {

@@ -2,9 +2,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Client } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
 import type { Chance } from "@sordini/toolkit/chance";
+import { until } from "@sordini/toolkit/until";
 import { apis } from "@sordini/wire";
 import { ExactConnection } from "@sordini/client/internal";
-import { until } from "../until.ts";
 import type { Worker } from "./workers.ts";
 
 /** The targets of the kills, in the order in which they take turns. */

@@ -2,7 +2,7 @@
 
 import { parseArgs } from "node:util";
 import { UsageError, wholeNumber } from "@sordini/toolkit/flags";
-import { MissingRuntimeError } from "../adapter.ts";
+import { MissingRuntimeError } from "@sordini/toolkit/install";
 import { targets } from "./killer.ts";
 import { type ExactlyOnceOptions, type ExactlyOnceReport, runExactlyOnce } from "./run.ts";
 import { type WorkerProgram, workerPrograms } from "./workers.ts";

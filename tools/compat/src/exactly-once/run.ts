@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Client } from "@sordini/client";
 import { startCluster } from "@sordini/testing";
 import { Chance } from "@sordini/toolkit/chance";
-import { until } from "../until.ts";
+import { until } from "@sordini/toolkit/until";
 import { Killer, type Target, targets } from "./killer.ts";
 import { committedOffsets, createTopics, markEnd, produceInput, readToEnd } from "./topics.ts";
 import { violationsOf } from "./verdict.ts";

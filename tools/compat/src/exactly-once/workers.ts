@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { appendFileSync, closeSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { compileJava } from "../clients/java.ts";
+import { compileJava } from "@sordini/toolkit/java";
 import { confluentKafka } from "../clients/python.ts";
 
 /**

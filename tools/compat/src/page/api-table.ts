@@ -1,5 +1,5 @@
+import { kafkaVersion } from "@sordini/toolkit/java";
 import { apiByKey } from "@sordini/wire";
-import { kafkaVersion } from "../clients/java.ts";
 import { readRecording } from "../diff/recordings.ts";
 import { table } from "./markdown.ts";
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { parseArgs } from "node:util";
-import { MissingRuntimeError } from "../adapter.ts";
+import { MissingRuntimeError } from "@sordini/toolkit/install";
 import type { AdapterProcess } from "../clients/stdio-adapter.ts";
 import type { SchemaAdapter } from "./adapter.ts";
 import { javaSerdes, startConfluentJava } from "./clients/confluent-java.ts";

@@ -1,8 +1,8 @@
 // `npm run task compat:scripts`: compares `sordini kafka TOOL` with Kafka's own shell tools.
 
 import { parseArgs } from "node:util";
-import { MissingRuntimeError } from "../adapter.ts";
-import { kafkaVersion } from "../clients/java.ts";
+import { MissingRuntimeError } from "@sordini/toolkit/install";
+import { kafkaVersion } from "@sordini/toolkit/java";
 import { compareWithKafka, compareWithRecording } from "./run.ts";
 import type { Scenario } from "./scenario.ts";
 import { scenarios } from "./scenarios.ts";

@@ -2,9 +2,9 @@ import { execFile } from "node:child_process";
 import { EventEmitter } from "node:events";
 import { PassThrough, Readable } from "node:stream";
 import { text } from "node:stream/consumers";
+import { javaCommand } from "@sordini/toolkit/java";
+import { toolClasses } from "@sordini/toolkit/kafka-scripts";
 import { processContext, run } from "sordini";
-import { javaCommand } from "../clients/java.ts";
-import { toolClasses } from "../kafka-scripts.ts";
 import type { Outcome } from "./transcript.ts";
 
 /** Runs a command line whose first word is a script such as `kafka-topics.sh`. */

@@ -1,5 +1,6 @@
 import { saslMechanisms } from "@sordini/model";
 import type { Admin } from "@sordini/client";
+import { until } from "@sordini/toolkit/until";
 import {
   type Adapter,
   type ClientUnderTest,
@@ -8,7 +9,6 @@ import {
 } from "../adapter.ts";
 import { assertEqual, invoke, recordsOf } from "../checks/context.ts";
 import { outcomeOf, type Result } from "../checks/run-checks.ts";
-import { until } from "../until.ts";
 import {
   type Access,
   expiringListener,

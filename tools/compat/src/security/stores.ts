@@ -6,8 +6,8 @@ import {
   issueClientCertificate,
   issueNodeCertificate,
 } from "@sordini/security/certificates";
+import { run } from "@sordini/toolkit/install";
 import type { ClientCertificate, JavaStore } from "../adapter.ts";
-import { run } from "../clients/install.ts";
 
 /** The certificates of a test cluster, as PEM files and as Java's stores. */
 export interface Stores {

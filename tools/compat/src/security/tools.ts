@@ -1,5 +1,6 @@
+import { javaCommand } from "@sordini/toolkit/java";
 import type { Result } from "../checks/run-checks.ts";
-import { javaCommand, javaSettings } from "../clients/java.ts";
+import { javaSettings } from "../clients/java.ts";
 import { runToolCall, type ToolCall } from "../tools.ts";
 import type { SecureCluster } from "./secure-cluster.ts";
 

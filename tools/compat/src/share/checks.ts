@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { until } from "@sordini/toolkit/until";
 import { codecs } from "../adapter.ts";
 import { assertEqual, type CheckContext, readAll } from "../checks/context.ts";
-import { until } from "../until.ts";
 import type { Delivery, Outcome, ShareConsumer } from "./consumer.ts";
 
 /** `topic` is also the id of the share group. */

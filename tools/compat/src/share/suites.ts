@@ -1,9 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
+import { installDirectory, run } from "@sordini/toolkit/install";
+import { javaCommand, kafkaVersion } from "@sordini/toolkit/java";
 import { outcomeOf, type Result } from "../checks/run-checks.ts";
-import { adaptersDirectory, installDirectory, run } from "../clients/install.ts";
-import { javaCommand, kafkaVersion } from "../clients/java.ts";
+import { adaptersDirectory } from "../clients/adapters-directory.ts";
 import { confluentKafka } from "../clients/python.ts";
 import { startAdapter } from "../clients/stdio-adapter.ts";
 import type { Clusters } from "../clusters.ts";

@@ -1,7 +1,7 @@
 import { Client } from "@sordini/client";
+import { javaCommand } from "@sordini/toolkit/java";
 import { recordsOf } from "../checks/context.ts";
 import type { Result } from "../checks/run-checks.ts";
-import { javaCommand } from "../clients/java.ts";
 import { runToolCall, type ToolCall } from "../tools.ts";
 import { createQueue } from "./checks.ts";
 

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { javaCommand } from "../clients/java.ts";
+import { javaCommand } from "@sordini/toolkit/java";
 import { formatCase, type Runner, type Trace } from "./cases.ts";
 
 export interface KafkaStreams extends Disposable {

@@ -3,8 +3,8 @@
 
 import { parseArgs } from "node:util";
 import { refuse, wholeNumber } from "@sordini/toolkit/flags";
-import { MissingRuntimeError } from "../adapter.ts";
-import { kafkaVersion } from "../clients/java.ts";
+import { MissingRuntimeError } from "@sordini/toolkit/install";
+import { kafkaVersion } from "@sordini/toolkit/java";
 import { type Case, formatCase } from "./cases.ts";
 import { checkExample, compare, countOutputs, type Runners, type Verdict } from "./compare.ts";
 import { Coverage } from "./coverage.ts";

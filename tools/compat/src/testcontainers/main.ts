@@ -4,9 +4,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { MissingRuntimeError, run } from "@sordini/toolkit/install";
 import { Kafka, type KafkaConfig, logLevel, Partitioners } from "kafkajs";
-import { MissingRuntimeError } from "../adapter.ts";
-import { run } from "../clients/install.ts";
 import type { KafkaModule } from "./kafka-module.ts";
 import { kafkaModules } from "./modules.ts";
 

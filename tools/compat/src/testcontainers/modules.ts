@@ -3,8 +3,9 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { adaptersDirectory, installDirectory, run } from "../clients/install.ts";
-import { installPythonPackage } from "../clients/python.ts";
+import { installDirectory, run } from "@sordini/toolkit/install";
+import { installPythonPackage } from "@sordini/toolkit/installers";
+import { adaptersDirectory } from "../clients/adapters-directory.ts";
 import type { KafkaModule, StartedContainer } from "./kafka-module.ts";
 import { nodeModules } from "./node.ts";
 

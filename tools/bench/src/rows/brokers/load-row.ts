@@ -2,7 +2,7 @@
 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { run } from "@sordini/compat/install";
+import { run } from "@sordini/toolkit/install";
 import type { Bench, Figures, Metric, Row, Samples, WarmUp } from "../../measuring/row.ts";
 import { percentileOf } from "../../measuring/statistics.ts";
 import { alternate, takeTurns, totalOf } from "../../measuring/turns.ts";

@@ -1,7 +1,7 @@
 // This file builds and drives the Go client in tools/bench/load, whose main.go defines its input.
 
 import { join } from "node:path";
-import { installDirectory, run } from "@sordini/compat/install";
+import { installDirectory, run } from "@sordini/toolkit/install";
 import { Child } from "../../measuring/child.ts";
 import type { Contender } from "../../measuring/turns.ts";
 import { once } from "../../systems/versions.ts";

@@ -3,7 +3,7 @@
 import { dirname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { run } from "@sordini/compat/install";
+import { run } from "@sordini/toolkit/install";
 import manifest from "../../../package.json" with { type: "json" };
 import { Child } from "../../measuring/child.ts";
 import { type Bench, type Figures, log, ownSide, type Row } from "../../measuring/row.ts";

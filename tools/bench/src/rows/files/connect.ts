@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createReadStream, openSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { installKafkaScripts } from "@sordini/compat/kafka-scripts";
+import { installKafkaScripts } from "@sordini/toolkit/kafka-scripts";
 import { cpuSecondsOf, memoryMbOf } from "../../measuring/processes.ts";
 import { jsonTopic, type Setup, type Usage } from "./commands.ts";
 

@@ -1,4 +1,4 @@
-import { connectorsVersion } from "@sordini/compat/java";
+import { connectorsVersion } from "@sordini/toolkit/java";
 import { missingOf } from "../../measuring/needs.ts";
 import { type Bench, log, type Metric, type Row, type Samples } from "../../measuring/row.ts";
 import { startSordini } from "../../systems/clusters.ts";

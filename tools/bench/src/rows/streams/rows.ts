@@ -1,7 +1,7 @@
 import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { run } from "@sordini/compat/install";
-import { kafkaClassPath, kafkaVersion } from "@sordini/compat/java";
+import { run } from "@sordini/toolkit/install";
+import { kafkaClassPath, kafkaVersion } from "@sordini/toolkit/java";
 import { Child } from "../../measuring/child.ts";
 import { missingOf } from "../../measuring/needs.ts";
 import { type Bench, log, type Row, type Samples } from "../../measuring/row.ts";

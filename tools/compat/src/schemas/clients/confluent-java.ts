@@ -1,6 +1,7 @@
 import { existsSync, globSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { adaptersDirectory, installDirectory, run } from "../../clients/install.ts";
+import { installDirectory, run } from "@sordini/toolkit/install";
+import { adaptersDirectory } from "../../clients/adapters-directory.ts";
 import { type AdapterProcess, startAdapter } from "../../clients/stdio-adapter.ts";
 import type { SchemaAdapter } from "../adapter.ts";
 import type { Value } from "../examples.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { adaptersDirectory } from "../../clients/install.ts";
-import { installPythonPackage } from "../../clients/python.ts";
+import { installPythonPackage } from "@sordini/toolkit/installers";
+import { adaptersDirectory } from "../../clients/adapters-directory.ts";
 import { type AdapterProcess, startAdapter } from "../../clients/stdio-adapter.ts";
 import type { Administration, SchemaAdapter, SchemaClient, TopicRequest } from "../adapter.ts";
 import { lastVersionOf, type Value, type Version } from "../examples.ts";

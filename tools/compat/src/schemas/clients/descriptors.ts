@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { run } from "../../clients/install.ts";
+import { run } from "@sordini/toolkit/install";
 import type { Example, Version } from "../examples.ts";
 
 const compiled = new Map<Version, Buffer>();

@@ -2,7 +2,7 @@ import { existsSync, writeFileSync } from "node:fs";
 import { Agent } from "node:https";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { installDirectory, run } from "../../clients/install.ts";
+import { installDirectory, run } from "@sordini/toolkit/install";
 import type { Connection } from "../adapter.ts";
 
 /** Installs a package into the cache, and returns a function that loads modules from there. */

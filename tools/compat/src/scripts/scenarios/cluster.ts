@@ -1,5 +1,5 @@
 import type { Cluster } from "@sordini/testing";
-import { until } from "../../until.ts";
+import { until } from "@sordini/toolkit/until";
 import { type Scenario, sortLines } from "../scenario.ts";
 
 const exception = /org\.apache\.kafka\.common\.errors\.\w+/;

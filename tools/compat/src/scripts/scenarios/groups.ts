@@ -1,4 +1,4 @@
-import { until } from "../../until.ts";
+import { until } from "@sordini/toolkit/until";
 import type { Fixture, Scenario } from "../scenario.ts";
 
 const tool = "kafka-consumer-groups.sh";

@@ -1,12 +1,33 @@
-// Installs the systems that the integration pages run. Each function returns what to add to the
-// PATH, and reuses the installation of an earlier run.
+// Each installer reuses an existing installation. For a program, it returns what to add to PATH.
 
 import { existsSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { installDirectory, run } from "./clients/install.ts";
-import { installPythonPackage } from "./clients/python.ts";
+import { installDirectory, run } from "./install.ts";
 
-/** Installs a package from PyPI in its own virtual environment. */
+export interface PythonPackage {
+  readonly name: string;
+  readonly version: string;
+  /** The arguments of `pip install`: the library at that version, and its codecs. */
+  readonly requirements: readonly string[];
+}
+
+/** Installs a package in its own virtual environment, and returns its Python interpreter. */
+export async function installPythonPackage({
+  name,
+  version,
+  requirements,
+}: PythonPackage): Promise<string> {
+  const directory = installDirectory(`${name}-${version}`);
+  const python = join(directory, "bin", "python");
+  if (!existsSync(join(directory, "installed"))) {
+    await run("python3", ["-m", "venv", directory]);
+    await run(python, ["-m", "pip", "install", "--quiet", ...requirements]);
+    await run("touch", [join(directory, "installed")]);
+  }
+  return python;
+}
+
+/** Installs a program from PyPI in its own virtual environment. */
 export async function installPythonProgram(program: {
   readonly name: string;
   readonly version: string;

@@ -2,16 +2,17 @@ import { execFile } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { MissingRuntimeError } from "../adapter.ts";
 
-const packageDirectory = join(import.meta.dirname, "..", "..");
+const cacheDirectory = join(import.meta.dirname, "../../../../node_modules/.cache/compat");
 
-/** The directory of the Python, Go and Java adapters. */
-export const adaptersDirectory = join(packageDirectory, "adapters");
+/** Reports that a program such as `go` is not installed. Callers may skip what needs it. */
+export class MissingRuntimeError extends Error {
+  override readonly name = "MissingRuntimeError";
+}
 
-/** Creates and returns the cache directory in which a client is installed. */
+/** Creates and returns the cache directory in which a program is installed. */
 export function installDirectory(name: string): string {
-  const directory = join(packageDirectory, "..", "..", "node_modules", ".cache", "compat", name);
+  const directory = join(cacheDirectory, name);
   mkdirSync(directory, { recursive: true });
   return directory;
 }

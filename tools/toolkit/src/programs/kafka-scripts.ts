@@ -3,8 +3,8 @@
 
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { installDirectory } from "./clients/install.ts";
-import { connectorsVersion, kafkaClassPath } from "./clients/java.ts";
+import { installDirectory } from "./install.ts";
+import { connectorsVersion, kafkaClassPath } from "./java.ts";
 
 /** The main class that each of Kafka's shell tools starts. */
 export const toolClasses: Readonly<Record<string, string>> = {
