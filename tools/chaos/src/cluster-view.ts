@@ -1,5 +1,5 @@
 import type { Admin, PartitionDescription } from "@sordini/client";
-import { until } from "./waiting.ts";
+import { untilWithRetries } from "@sordini/toolkit/until";
 
 /** Queries the state of the cluster and of one topic, to choose victims and to await recovery. */
 export class ClusterView {
@@ -22,15 +22,18 @@ export class ClusterView {
 
   /** Waits until `count` controllers are voters and have caught up. Throws after `maxMs`. */
   async untilAllVote({ count, maxMs }: { count: number; maxMs: number }): Promise<void> {
-    await until({ what: "every controller is a voter and has caught up", maxMs }, async () => {
-      const { voters, highWatermark } = await this.#admin.describeQuorum();
-      return voters.filter(({ logEndOffset }) => logEndOffset >= highWatermark).length === count;
-    });
+    await untilWithRetries(
+      { what: "every controller is a voter and has caught up", maxMs },
+      async () => {
+        const { voters, highWatermark } = await this.#admin.describeQuorum();
+        return voters.filter(({ logEndOffset }) => logEndOffset >= highWatermark).length === count;
+      },
+    );
   }
 
   /** Waits until no broker is fenced and every replica is in sync. Throws after `maxMs`. */
   async untilInSync(maxMs: number): Promise<void> {
-    await until({ what: "every replica is in sync", maxMs }, async () => {
+    await untilWithRetries({ what: "every replica is in sync", maxMs }, async () => {
       const { brokers } = await this.#admin.describeCluster();
       if (brokers.some(({ fenced }) => fenced)) return false;
       const partitions = await this.partitions();

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Client } from "@sordini/client";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { checkHistory, type HistoryEvent, unknownRecord } from "@sordini/toolkit/history";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { ClusterView } from "./cluster-view.ts";
 import { type DemoGroupReport, runGroupDemo } from "./demo-group.ts";
 import { DemoScreen } from "./demo-screen.ts";
@@ -17,7 +18,6 @@ import { openSordini } from "./generators/sordini.ts";
 import { closeOnInterrupt } from "./interruption.ts";
 import type { LiveView } from "./live-view.ts";
 import { RunClock } from "./run-clock.ts";
-import { until } from "./waiting.ts";
 
 export interface DemoReport extends Metrics {
   readonly flights: number;
@@ -154,7 +154,7 @@ async function produceThroughKill(
 
 async function untilAcknowledged(producer: FlightProducer, count: number): Promise<void> {
   const what = `${count} flights are acknowledged`;
-  await until({ what, maxMs: failoverMsMax }, () =>
+  await untilWithRetries({ what, maxMs: failoverMsMax }, () =>
     Promise.resolve(producer.acknowledged >= count),
   );
 }

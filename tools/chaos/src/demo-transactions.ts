@@ -3,10 +3,10 @@ import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import type { Client, Isolation } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { Totals } from "./demo-totals.ts";
 import { type Flight, milesTopic } from "./flights.ts";
 import type { LiveView } from "./live-view.ts";
-import { until } from "./waiting.ts";
 
 export interface DemoTransactionsReport {
   /** The totals of the committed output. */
@@ -91,15 +91,15 @@ function startWorker({ bootstrap }: Cluster, transactionalId: string) {
 /** Waits until one transaction has committed and the next one has stored some records. */
 async function untilInsideTransaction(client: Client): Promise<void> {
   const committed = { what: "the first transaction has committed", maxMs: waitMsMax };
-  await until(committed, async () => (await endOf(client, "read_committed")) > 0);
+  await untilWithRetries(committed, async () => (await endOf(client, "read_committed")) > 0);
   const target = (await endOf(client, "read_uncommitted")) + uncommittedMin;
   const open = { what: "the second transaction has stored records", maxMs: waitMsMax };
-  await until(open, async () => (await endOf(client, "read_uncommitted")) >= target);
+  await untilWithRetries(open, async () => (await endOf(client, "read_uncommitted")) >= target);
 }
 
 /** A commit becomes visible only when its markers have followed it. */
 async function untilNoneIsOpen(client: Client): Promise<void> {
-  await until(
+  await untilWithRetries(
     { what: "every transaction has ended", maxMs: waitMsMax },
     async () =>
       (await endOf(client, "read_committed")) === (await endOf(client, "read_uncommitted")),

@@ -1,17 +1,50 @@
 import { setTimeout as sleep } from "node:timers/promises";
 
-const pollMs = 100;
-/** This is long enough for a coordinator failover followed by a session timeout. */
-const waitMsMax = 60_000;
+/** Completes the sentence "Timed out waiting until ...". A function is called at the timeout. */
+export type Description = string | (() => string);
 
-/** Polls until `condition` holds. Throws after a minute, with the text that `describe` returns. */
-export async function until(
-  describe: () => string,
-  condition: () => Promise<boolean>,
-): Promise<void> {
-  for (let waitedMs = 0; waitedMs < waitMsMax; waitedMs += pollMs) {
-    if (await condition()) return;
+export interface Wait {
+  /** The condition, such as "node 2 is in every ISR". */
+  readonly what: Description;
+  /** Default: two minutes, which covers a coordinator failover followed by a session timeout. */
+  readonly maxMs?: number;
+  /** The pause between two polls. Default: 25. */
+  readonly pollMs?: number;
+}
+
+type Condition = () => boolean | Promise<boolean>;
+
+/** Polls in real time until `holds` returns true. Rejects at the timeout, or if `holds` throws. */
+export async function until(wait: Wait | Description, holds: Condition): Promise<void> {
+  const { what, maxMs = 120_000, pollMs = 25 } = typeof wait === "object" ? wait : { what: wait };
+  const deadlineMs = performance.now() + maxMs;
+  while (!(await holds())) {
+    if (performance.now() >= deadlineMs) {
+      throw new Error(`Timed out after ${maxMs} ms waiting until ${textOf(what)}`);
+    }
     await sleep(pollMs);
   }
-  throw new Error(`Timed out after ${waitMsMax / 1000} s waiting until ${describe()}`);
+}
+
+/**
+ * Works like `until`, but keeps polling after a retriable error, such as that of a failover. The
+ * message of a timeout includes the last such error.
+ */
+export function untilWithRetries(wait: Wait, holds: Condition): Promise<void> {
+  let reason = "";
+  return until({ ...wait, what: () => textOf(wait.what) + reason }, async () => {
+    try {
+      return await holds();
+    } catch (error) {
+      // The errors of another version's SDK have another class, so `instanceof` would miss them.
+      const { retriable, message } = error as Error & { readonly retriable?: boolean };
+      if (retriable !== true) throw error;
+      reason = `; the last error was: ${message}`;
+      return false;
+    }
+  });
+}
+
+function textOf(what: Description): string {
+  return typeof what === "string" ? what : what();
 }

@@ -2,7 +2,8 @@
 
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { until } from "../systems/until.ts";
+import { until } from "@sordini/toolkit/until";
+import { waitLimits } from "../systems/timing.ts";
 
 const stallProbe = new URL("./stall-probe.js", import.meta.url);
 
@@ -28,7 +29,10 @@ export class LiveMemory {
 
   async mbOf(pid: number): Promise<number> {
     process.kill(pid, "SIGURG");
-    await until("the node has reported its memory", () => this.#reportsMb.length > 0);
+    await until(
+      { ...waitLimits, what: "the node has reported its memory" },
+      () => this.#reportsMb.length > 0,
+    );
     return this.#reportsMb.pop() as number;
   }
 }

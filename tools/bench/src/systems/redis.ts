@@ -4,7 +4,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePorts } from "@sordini/testing";
-import { until } from "./until.ts";
+import { until } from "@sordini/toolkit/until";
+import { waitLimits } from "./timing.ts";
 
 /** A Redis server that syncs every write, on a free port and in a temporary directory. */
 export class Redis implements Disposable {
@@ -46,7 +47,7 @@ export class Redis implements Disposable {
     let log = "";
     child.stdout.setEncoding("utf8").on("data", (text: string) => (log += text));
     await once(child, "spawn");
-    await until("Redis has started", () => {
+    await until({ ...waitLimits, what: "Redis has started" }, () => {
       if (child.exitCode !== null) throw new Error(`redis-server exited:\n${log}`);
       return log.includes("Ready to accept connections");
     });

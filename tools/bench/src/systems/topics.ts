@@ -6,10 +6,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { errorName, isRetriable } from "@sordini/base";
 import { BatchBuilder } from "@sordini/records";
 import { systemCrc32c as crc32c } from "@sordini/server";
+import { until } from "@sordini/toolkit/until";
 import { apis, zeroUuid } from "@sordini/wire";
 import { ExactConnection } from "@sordini/client/internal";
 import type { Cluster, Node } from "./clusters.ts";
-import { until } from "./until.ts";
+import { waitLimits } from "./timing.ts";
 
 export interface Topic {
   readonly name: string;
@@ -79,7 +80,10 @@ async function remove({ nodes }: Cluster, topic: { name: string; topicId: string
     nodes
       .flatMap(({ dataDirectory }) => readdirSync(dataDirectory))
       .every((entry) => !entry.startsWith(topic.name) && !entry.startsWith(topic.topicId));
-  await until(`the files of ${topic.name} are removed`, isRemoved, removalMsMax);
+  await until(
+    { ...waitLimits, what: `the files of ${topic.name} are removed`, maxMs: removalMsMax },
+    isRemoved,
+  );
 }
 
 function throwOnError(action: string, responses: readonly { readonly errorCode: number }[]): void {
@@ -129,7 +133,7 @@ export async function untilWritable(
  */
 async function poll(description: string, condition: () => Promise<boolean>): Promise<void> {
   const startedMs = performance.now();
-  await until(description, async () => {
+  await until({ ...waitLimits, what: description }, async () => {
     if (await condition()) return true;
     await sleep((performance.now() - startedMs) / 20);
     return false;

@@ -1,7 +1,7 @@
 import { Client } from "@sordini/client";
 import type { NodeProcess } from "@sordini/testing";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { type DiskLoss, diskLosses, prepareLoss } from "../disks/disk-loss.ts";
-import { until } from "../waiting.ts";
 import { type FaultContext, type FaultKind, startNode } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";
 
@@ -101,18 +101,21 @@ function lostDisk({
 }
 
 async function untilServedWithout({ view }: FaultContext, { nodeId }: NodeProcess): Promise<void> {
-  await until({ what: `every partition is served without node ${nodeId}`, maxMs }, async () => {
-    const partitions = await view.partitions();
-    return partitions.every(
-      ({ leader, isr }) => leader !== null && isr.length >= 2 && !isr.includes(nodeId),
-    );
-  });
+  await untilWithRetries(
+    { what: `every partition is served without node ${nodeId}`, maxMs },
+    async () => {
+      const partitions = await view.partitions();
+      return partitions.every(
+        ({ leader, isr }) => leader !== null && isr.length >= 2 && !isr.includes(nodeId),
+      );
+    },
+  );
 }
 
 async function unregister({ cluster }: FaultContext, { nodeId }: NodeProcess): Promise<void> {
   await using client = new Client(cluster.clientOptions);
   const admin = client.admin();
-  await until({ what: `broker ${nodeId} is fenced`, maxMs }, async () => {
+  await untilWithRetries({ what: `broker ${nodeId} is fenced`, maxMs }, async () => {
     const { brokers } = await admin.describeCluster();
     return brokers.some((broker) => broker.nodeId === nodeId && broker.fenced);
   });

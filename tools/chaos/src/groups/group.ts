@@ -1,6 +1,6 @@
 import type { Client } from "@sordini/client";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import type { Credentials } from "../credentials.ts";
-import { until } from "../waiting.ts";
 import type { GroupHistory, MemberEvent, Step } from "./events.ts";
 import { MemberProcess } from "./member-process.ts";
 import type { MemberClient } from "./members/catalogue.ts";
@@ -99,7 +99,7 @@ export class Group implements AsyncDisposable {
   /** Waits until `holds` returns true. Throws on a timeout, or as soon as a member fails. */
   async until(what: string, holds: () => boolean): Promise<void> {
     try {
-      await until({ what, maxMs: waitMsMax }, async () => {
+      await untilWithRetries({ what, maxMs: waitMsMax }, async () => {
         for (const member of this.#members) member.check();
         return holds();
       });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
-import { until } from "../waiting.ts";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import type { TlsSecret } from "./certificates.ts";
 import { run } from "./command.ts";
 import type { LoadPod } from "./load-pod.ts";
@@ -56,7 +56,7 @@ async function evictTwo({ namespace, release }: StepContext): Promise<void> {
   const before = await podUid(namespace, 1);
   await evict(1);
   await assert.rejects(evict(2), /disruption budget/);
-  await until({ what: "the evicted pod is gone", maxMs: waitMsMax }, async () => {
+  await untilWithRetries({ what: "the evicted pod is gone", maxMs: waitMsMax }, async () => {
     return (await podUid(namespace, 1)) !== before;
   });
   await release.untilReady(1);
@@ -135,9 +135,12 @@ async function rotateCertificate(context: StepContext): Promise<void> {
   await namespace.kubectl("annotate", "pods", ...pods, "rotated=true");
   const { serialNumber } = new X509Certificate(secret["tls.crt"]);
   for (const pod of pods) {
-    await until({ what: `${pod} serves the new certificate`, maxMs: waitMsMax }, async () => {
-      return (await load.servedSerialNumber(`${pod}.${release.podDomain}`)) === serialNumber;
-    });
+    await untilWithRetries(
+      { what: `${pod} serves the new certificate`, maxMs: waitMsMax },
+      async () => {
+        return (await load.servedSerialNumber(`${pod}.${release.podDomain}`)) === serialNumber;
+      },
+    );
   }
   assert.equal(await containers(), before, "A node has restarted");
 }
@@ -190,7 +193,7 @@ async function checkHosts({ namespace, release }: StepContext): Promise<void> {
 
 /** Waits until exactly these brokers are registered and active, and all of them have replicas. */
 async function expectBrokers(release: Release, nodeIds: readonly number[]): Promise<void> {
-  await until({ what: "every broker has replicas", maxMs: waitMsMax }, async () => {
+  await untilWithRetries({ what: "every broker has replicas", maxMs: waitMsMax }, async () => {
     await release.sordini("partition", "status", "--wait");
     const { brokers } = await release.describeCluster();
     const modes = Object.fromEntries(brokers.map(({ nodeId, mode }) => [nodeId, mode]));

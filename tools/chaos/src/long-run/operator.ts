@@ -3,7 +3,7 @@ import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
-import { until } from "../waiting.ts";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { type RunLog, wasRestoring, watchedIds } from "./run-log.ts";
 import { clicks, visits } from "./topics.ts";
 
@@ -127,5 +127,5 @@ export class Operator {
 }
 
 function poll(what: string, holds: () => Promise<boolean>): Promise<void> {
-  return until({ what, maxMs: waitMsMax }, () => sleep(1_000).then(holds));
+  return untilWithRetries({ what, maxMs: waitMsMax }, () => sleep(1_000).then(holds));
 }

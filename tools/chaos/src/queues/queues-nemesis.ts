@@ -1,11 +1,11 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { nodeNames } from "../faults/victims.ts";
 import type { LiveView } from "../live-view.ts";
 import type { RunContext } from "../load-run.ts";
 import { InstanceProcess } from "../streams/instance-process.ts";
-import { until } from "../waiting.ts";
 import type { JobEvent } from "./jobs.ts";
 
 /** The number of processes that have received a SIGKILL. */
@@ -87,7 +87,7 @@ export class QueuesNemesis implements AsyncDisposable {
   async #untilProgress(): Promise<void> {
     const sizes = () => this.#running.map((worker) => statSync(eventFileOf(worker)).size);
     const before = sizes();
-    await until({ what: "every worker runs jobs", maxMs: progressMsMax }, async () => {
+    await untilWithRetries({ what: "every worker runs jobs", maxMs: progressMsMax }, async () => {
       this.checkAlive();
       return sizes().every((size, index) => size !== before[index]);
     });
@@ -97,9 +97,12 @@ export class QueuesNemesis implements AsyncDisposable {
     const { chance } = this.#context;
     const victim = chance.pick(this.#running);
     await sleep(chance.between(100, 500));
-    await until({ what: `${victim.name} is running a job`, maxMs: progressMsMax }, async () => {
-      return eventsOf(victim).at(-1)?.what === "started";
-    });
+    await untilWithRetries(
+      { what: `${victim.name} is running a job`, maxMs: progressMsMax },
+      async () => {
+        return eventsOf(victim).at(-1)?.what === "started";
+      },
+    );
     if (isMeasured) this.killedAtMs.set(victim.name, Date.now());
     await victim.kill();
     this.#counts.workers++;

@@ -1,12 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client, JobCounts, Queue } from "@sordini/client";
 import { Chance } from "@sordini/toolkit/chance";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import type { LiveView } from "../live-view.ts";
 import { type RunContext, runUnderLoad } from "../load-run.ts";
 import type { KillRoundsOptions } from "../options.ts";
 import { describeRun, type LoadReport, loadReportOf } from "../report-text.ts";
 import { AppView } from "../streams/app-view.ts";
-import { errorMessageOf, until } from "../waiting.ts";
+import { errorMessageOf } from "../waiting.ts";
 import { JobLoad } from "./job-load.ts";
 import { deadTopic, group, jobsTopic } from "./jobs.ts";
 import { type KillCounts, QueuesNemesis } from "./queues-nemesis.ts";
@@ -105,7 +106,7 @@ export async function drain(
   let counts: JobCounts | null = null;
   let emptyPolls = 0;
   const error = await errorMessageOf(() =>
-    until({ what: "the queue is empty", maxMs: drainMsMax }, async () => {
+    untilWithRetries({ what: "the queue is empty", maxMs: drainMsMax }, async () => {
       await sleep(500);
       nemesis.checkAlive();
       counts = await queue.counts();

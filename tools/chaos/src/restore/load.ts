@@ -7,7 +7,7 @@ import {
   TransactionAbortedError,
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
-import { until } from "../waiting.ts";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { compactedTopic, type DrillRecord } from "./verdict.ts";
 
 export const ordinaryTopic = "orders";
@@ -45,10 +45,13 @@ export class Load implements AsyncDisposable {
   /** Resolves after ten more commits. */
   async progress(): Promise<void> {
     const target = this.committed.length + 10 * topics.length * recordsPerTopic;
-    await until({ what: "more transactions have committed", maxMs: waitMsMax }, async () => {
-      if (this.#failure !== null) throw this.#failure;
-      return this.committed.length >= target;
-    });
+    await untilWithRetries(
+      { what: "more transactions have committed", maxMs: waitMsMax },
+      async () => {
+        if (this.#failure !== null) throw this.#failure;
+        return this.committed.length >= target;
+      },
+    );
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -11,7 +11,7 @@ import { connectorsVersion, javaCommand } from "@sordini/toolkit/java";
 import { fileSource } from "@sordini/toolkit/kafka-connect";
 import { Program } from "@sordini/toolkit/program";
 import type { Seaweed } from "@sordini/toolkit/seaweedfs";
-import { until } from "../waiting.ts";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { auditBank, bankTopics, type Customer, readTopic, transferUntil } from "./bank.ts";
 import { waitMsMax } from "./load.ts";
 import { log, sordini } from "./programs.ts";
@@ -74,7 +74,7 @@ async function backUpUnderLoad(round: Round, start: Progress): Promise<Progress>
   if (index === 0) await source.configure();
   const lineCountAtStart = file.lineCount;
   using _feeding = setInterval(() => void source.feed([String(file.lineCount++)]), 10);
-  await until({ what: "Connect has copied new lines", maxMs: waitMsMax }, async () => {
+  await untilWithRetries({ what: "Connect has copied new lines", maxMs: waitMsMax }, async () => {
     await sleep(500);
     return (await auditLines(client)) > lineCountAtStart;
   }).catch((error: Error) => assert.fail(`${error.message}\n${connect.stderr}`));
@@ -82,8 +82,9 @@ async function backUpUnderLoad(round: Round, start: Progress): Promise<Progress>
   const customers = structuredClone(start.customers);
   const stopping = new AbortController();
   const backUp = async (): Promise<Progress> => {
-    await until({ what: "every customer has made transfers", maxMs: waitMsMax }, async () =>
-      hasReached({ ...start, customers }, start, transfersPerRound),
+    await untilWithRetries(
+      { what: "every customer has made transfers", maxMs: waitMsMax },
+      async () => hasReached({ ...start, customers }, start, transfersPerRound),
     );
     const required = { lineCount: await auditLines(client), customers: structuredClone(customers) };
     if (index % 3 === 1) await Promise.all([completeBackup(client), killSoon(round)]);

@@ -3,7 +3,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Admin, Client } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import type { Seaweed } from "@sordini/toolkit/seaweedfs";
-import { errorMessageOf, until } from "../waiting.ts";
+import { untilWithRetries } from "@sordini/toolkit/until";
+import { errorMessageOf } from "../waiting.ts";
 import { group, groupTopics, Load, tieredTopic, topics, waitMsMax } from "./load.ts";
 import { log, sordini } from "./programs.ts";
 import { compactedTopic, type History } from "./verdict.ts";
@@ -64,7 +65,7 @@ async function injectFaults({ cluster, admin, seaweed, load }: Source): Promise<
     await node.kill();
     await load.progress();
     await node.start();
-    await until({ what: "all replicas are in sync", maxMs: waitMsMax }, async () => {
+    await untilWithRetries({ what: "all replicas are in sync", maxMs: waitMsMax }, async () => {
       const all = await admin.describeTopics(topics.map(({ name }) => name));
       return all.flatMap(({ partitions }) => partitions).every(({ isr }) => isr.length === 3);
     });
@@ -89,15 +90,21 @@ async function injectFaults({ cluster, admin, seaweed, load }: Source): Promise<
 }
 
 async function untilTieredAndCompacted(client: Client, { committed }: Load): Promise<void> {
-  await until({ what: "some records are only in the store", maxMs: waitMsMax }, async () => {
-    const brokers = await client.admin().describeObjectStore({ topic: tieredTopic });
-    return brokers.some(({ partitions }) => partitions.some((each) => each.localStartOffset > 0));
-  });
-  await until({ what: "the cleaner has removed records", maxMs: waitMsMax }, async () => {
-    const sent = committed.filter(({ partition }) => partition.startsWith(compactedTopic));
-    await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
-    const kept: number[] = [];
-    for await (const { offset } of consumer.subscribe(compactedTopic)) kept.push(offset);
-    return sent.some(({ offset }) => offset < (kept.at(-1) ?? 0) && !kept.includes(offset));
-  });
+  await untilWithRetries(
+    { what: "some records are only in the store", maxMs: waitMsMax },
+    async () => {
+      const brokers = await client.admin().describeObjectStore({ topic: tieredTopic });
+      return brokers.some(({ partitions }) => partitions.some((each) => each.localStartOffset > 0));
+    },
+  );
+  await untilWithRetries(
+    { what: "the cleaner has removed records", maxMs: waitMsMax },
+    async () => {
+      const sent = committed.filter(({ partition }) => partition.startsWith(compactedTopic));
+      await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
+      const kept: number[] = [];
+      for await (const { offset } of consumer.subscribe(compactedTopic)) kept.push(offset);
+      return sent.some(({ offset }) => offset < (kept.at(-1) ?? 0) && !kept.includes(offset));
+    },
+  );
 }

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin, MoveWaitOptions, PartitionMove, TopicDescription } from "@sordini/client";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import type { Group } from "../groups/group.ts";
 import type { LiveView } from "../live-view.ts";
 import type { RunContext } from "../load-run.ts";
 import type { Workload } from "../timed/workload.ts";
-import { until } from "../waiting.ts";
 import { isPartlyCopied } from "./ballast.ts";
 import { type BrokerPortion, checkDisk, checkEven } from "./checks.ts";
 
@@ -135,7 +135,7 @@ export class Scaler {
 
   async #untilPartlyCopied(): Promise<PartitionMove> {
     let move: PartitionMove | undefined;
-    await until({ what: "a move is partly copied", maxMs: settleMsMax }, async () => {
+    await untilWithRetries({ what: "a move is partly copied", maxMs: settleMsMax }, async () => {
       move = (await this.#admin.listMoves()).find(isPartlyCopied);
       return move !== undefined;
     });
@@ -176,7 +176,7 @@ export class Scaler {
   async #untilPasses(what: string, check: () => Promise<readonly string[]>): Promise<void> {
     let findings: readonly string[] = [];
     try {
-      await until({ what, maxMs: settleMsMax }, async () => {
+      await untilWithRetries({ what, maxMs: settleMsMax }, async () => {
         this.#parts.nemesis.checkAlive();
         findings = await check();
         return findings.length === 0;

@@ -4,8 +4,8 @@
 import { randomBytes } from "node:crypto";
 import type { ConnectionDescription } from "@sordini/client";
 import type { Cluster, PasswordLogin } from "@sordini/testing";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import type { Credentials } from "../credentials.ts";
-import { until } from "../waiting.ts";
 import type { Applications } from "./applications.ts";
 import type { Operator, Settings } from "./operator.ts";
 import { acceptsCertificate, acceptsClient, presents } from "./probes.ts";
@@ -181,7 +181,9 @@ async function untilEveryNode(
   holds: (nodeId: number) => Promise<boolean>,
 ): Promise<void> {
   for (const { nodeId } of cluster.nodes) {
-    await until({ what: `node ${nodeId} ${what}`, maxMs: waitMsMax }, () => holds(nodeId));
+    await untilWithRetries({ what: `node ${nodeId} ${what}`, maxMs: waitMsMax }, () =>
+      holds(nodeId),
+    );
   }
 }
 
@@ -191,10 +193,13 @@ async function untilNoPlaintext(
 ): Promise<void> {
   let remaining: readonly ConnectionDescription[] = [];
   try {
-    await until({ what: "the plaintext connections are closed", maxMs: waitMsMax }, async () => {
-      remaining = (await openPlaintextConnections(operator)).filter(isOfInterest);
-      return remaining.length === 0;
-    });
+    await untilWithRetries(
+      { what: "the plaintext connections are closed", maxMs: waitMsMax },
+      async () => {
+        remaining = (await openPlaintextConnections(operator)).filter(isOfInterest);
+        return remaining.length === 0;
+      },
+    );
   } catch (error) {
     throw new Error(`${(error as Error).message}: ${JSON.stringify(remaining)}`, { cause: error });
   }

@@ -1,5 +1,5 @@
 import type { Admin, Client, RecordsOf, TopicDefinition, TopicPartition } from "@sordini/client";
-import { until } from "../waiting.ts";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import type { InstanceProcess } from "./instance-process.ts";
 
 /** Kafka's session timeout of 45 s would make a run wait too long for a silent instance. */
@@ -26,7 +26,7 @@ export class AppView {
 
   /** Polls until `holds` returns true. Throws on a timeout, and as soon as an instance fails. */
   until(what: string, holds: () => Promise<boolean>): Promise<void> {
-    return until({ what, maxMs: waitMsMax }, () => {
+    return untilWithRetries({ what, maxMs: waitMsMax }, () => {
       for (const instance of this.#instances()) instance.check();
       return holds();
     });

@@ -2,11 +2,12 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import type { Machine } from "../disks/machine.ts";
 import { SystemFaults } from "../disks/system-faults.ts";
 import { closeOnInterrupt } from "../interruption.ts";
 import { Network } from "../network/network.ts";
-import { errorMessageOf, until } from "../waiting.ts";
+import { errorMessageOf } from "../waiting.ts";
 import { Probe } from "./probe.ts";
 import { type Product, startProduct } from "./products.ts";
 import type { Scenario, ScenarioContext } from "./scenarios.ts";
@@ -94,7 +95,7 @@ async function prepare(
 
 function untilWritten({ acknowledged }: Probe, count: number): Promise<void> {
   const target = acknowledged.size + count;
-  return until({ what: "writes succeed", maxMs }, () =>
+  return untilWithRetries({ what: "writes succeed", maxMs }, () =>
     Promise.resolve(acknowledged.size >= target),
   );
 }
@@ -102,7 +103,7 @@ function untilWritten({ acknowledged }: Probe, count: number): Promise<void> {
 /** Makes the first leader lead again if it runs, so that its copy is the one that is read. */
 async function moveLeaderBack({ probe, leader, follower }: ScenarioContext): Promise<void> {
   if (leader.pid === undefined) return;
-  await until({ what: "the first leader leads a full ISR", maxMs }, async () => {
+  await untilWithRetries({ what: "the first leader leads a full ISR", maxMs }, async () => {
     const { leaderId, isrNodes } = probe.partition;
     if (leaderId === leader.nodeId) return isrNodes.length === 3;
     await probe.electPreferred(follower.nodeId);

@@ -4,11 +4,11 @@ import { pipeline } from "node:stream/promises";
 import * as currentSdk from "@sordini/client";
 import { Chance } from "@sordini/toolkit/chance";
 import type { CommittedRead, RecordedTransaction } from "@sordini/toolkit/history";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { ClusterView } from "../cluster-view.ts";
 import { rotations } from "../rotations.ts";
 import type { Sdk } from "../sdk.ts";
 import type { Workload, WorkloadContext } from "../timed/workload.ts";
-import { until } from "../waiting.ts";
 import {
   CommittedReader,
   type CommittedReaderOptions,
@@ -130,7 +130,7 @@ export class TransactionsWorkload implements Workload {
   }
 
   #until(what: string, holds: () => boolean): Promise<void> {
-    return until({ what, maxMs: progressMsMax }, async () => {
+    return untilWithRetries({ what, maxMs: progressMsMax }, async () => {
       const [failure] = this.#failures;
       if (failure !== undefined) throw failure;
       return holds();

@@ -1,8 +1,8 @@
 import type { NewTopic } from "@sordini/client";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import type { LiveView } from "../live-view.ts";
 import type { RunContext } from "../load-run.ts";
 import type { UpgradeOptions } from "../options.ts";
-import { until } from "../waiting.ts";
 import type { OldVersion } from "./old-version.ts";
 
 interface UpgradeParts extends RunContext {
@@ -35,7 +35,7 @@ export function upgradeContextOf(parts: UpgradeParts, violations: string[]): Upg
     violation,
     watch: (name, work) => void work.catch((error) => violation(`${name} failed: ${error}`)),
     until: (what, holds) =>
-      until({ what, maxMs: waitMsMax, pollMs }, async () => {
+      untilWithRetries({ what, maxMs: waitMsMax, pollMs }, async () => {
         parts.nemesis.checkAlive();
         if (violations.length > 0) throw new Error("A check has failed");
         return holds();

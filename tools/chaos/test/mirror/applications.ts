@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Client, type Producer, string } from "@sordini/client";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { begin, commit, waitMsMax } from "../../src/restore/load.ts";
-import { until } from "../../src/waiting.ts";
 
 /** Only `payments` has transactions, so `orders` keeps its offsets on the way back too. */
 export const topics = ["orders", "payments"].map((name) => ({ name, key: string, value: string }));
@@ -42,7 +42,7 @@ export class Applications {
   async progress(): Promise<void> {
     const count = this.acknowledged.length + 500;
     const wait = { what: "more records are acknowledged", maxMs: waitMsMax };
-    await until(wait, async () => this.acknowledged.length >= count);
+    await untilWithRetries(wait, async () => this.acknowledged.length >= count);
   }
 
   /** Runs the group during `work`, and then stops it cleanly. */

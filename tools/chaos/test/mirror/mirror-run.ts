@@ -5,8 +5,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Client } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { Chance } from "@sordini/toolkit/chance";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { waitMsMax } from "../../src/restore/load.ts";
-import { until } from "../../src/waiting.ts";
 import { Applications, checkSame, partitions, readAll, topics } from "./applications.ts";
 
 export interface MirrorRunOptions {
@@ -110,7 +110,7 @@ class MirrorRun implements AsyncDisposable {
     applications.checkStored(values);
     const wait = { what: "the group has handled all records", maxMs: waitMsMax };
     await applications.consume(this.#source, () =>
-      until(wait, async () => applications.handled.length >= values.length),
+      untilWithRetries(wait, async () => applications.handled.length >= values.length),
     );
     checkSame("The handled records", applications.handled.toSorted(), values);
     this.#options.log(`Both clusters have the same ${values.length} records`);
@@ -134,12 +134,16 @@ class MirrorRun implements AsyncDisposable {
   async #caughtUp(): Promise<void> {
     const names = topics.map(({ name }) => name);
     const wanted = await this.#source.admin().listOffsets(names, "latest");
-    await until({ what: "the mirrors catch up", maxMs: waitMsMax, pollMs: 100 }, async () => {
-      const ended = this.#commands.find(({ exitCode }) => exitCode !== null);
-      if (ended !== undefined) throw new Error(`Mirror ${ended.pid} exited with ${ended.exitCode}`);
-      const ends = await this.#target.admin().listOffsets(names, "latest");
-      return wanted.every(({ offset }, index) => (ends[index]?.offset ?? 0) > (offset ?? 0));
-    });
+    await untilWithRetries(
+      { what: "the mirrors catch up", maxMs: waitMsMax, pollMs: 100 },
+      async () => {
+        const ended = this.#commands.find(({ exitCode }) => exitCode !== null);
+        if (ended !== undefined)
+          throw new Error(`Mirror ${ended.pid} exited with ${ended.exitCode}`);
+        const ends = await this.#target.admin().listOffsets(names, "latest");
+        return wanted.every(({ offset }, index) => (ends[index]?.offset ?? 0) > (offset ?? 0));
+      },
+    );
   }
 
   async #disturbBrokers(): Promise<void> {

@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from "node:timers/promises";
+import { until } from "@sordini/toolkit/until";
 import type { Api, Draft, Message } from "@sordini/wire";
 import { ExactConnection } from "@sordini/client/internal";
 import { ConnectionError } from "@sordini/client";
@@ -125,12 +125,8 @@ export class Session implements Disposable {
   }
 
   /** Polls until `condition` holds. Throws after a minute. */
-  async until(description: string, condition: () => Promise<boolean>): Promise<void> {
-    const deadlineMs = performance.now() + waitMsMax;
-    while (!(await condition())) {
-      if (performance.now() > deadlineMs) throw new Error(`Timed out waiting until ${description}`);
-      await sleep(pollMs);
-    }
+  until(what: string, condition: () => Promise<boolean>): Promise<void> {
+    return until({ what, maxMs: waitMsMax, pollMs }, condition);
   }
 
   [Symbol.dispose](): void {

@@ -1,15 +1,6 @@
-import { setTimeout } from "node:timers/promises";
 import { type Client, NonRetriableError } from "@sordini/client";
+import { until } from "@sordini/toolkit/until";
 import { dayMs, emails, read, reports, sales, shop, writtenAtMs } from "./fixture.ts";
-
-/** Polls a condition. Throws after two minutes. */
-export async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
-  const deadlineMs = performance.now() + 120_000;
-  while (!(await condition())) {
-    if (performance.now() > deadlineMs) throw new Error(`Timed out: ${String(condition)}`);
-    await setTimeout(200);
-  }
-}
 
 /** Creates the topics, a user, an ACL and a quota, and makes the controller take a snapshot. */
 export async function writeMetadata(client: Client): Promise<void> {
@@ -60,7 +51,10 @@ export async function writeRecords(client: Client): Promise<void> {
     { key: "bob", value: null },
   ]);
   await producer.send("addresses", { key: "eve", value: "Rome" });
-  await until(async () => (await read(client, "addresses")).length === 3);
+  await until(
+    "the addresses are compacted",
+    async () => (await read(client, "addresses")).length === 3,
+  );
 }
 
 /** Commits a transaction, aborts one, and leaves one open. Each has a record and a group offset. */
@@ -72,7 +66,7 @@ export async function writeTransactions(client: Client): Promise<void> {
     await transaction.sendOffsets("bank", [{ topic: "orders", partition: 0, offset: 2 + index }]);
     if (outcome === "committed") await transaction.commit();
     if (outcome === "aborted") await transaction.abort();
-    await until(async () => {
+    await until("the transaction has its markers", async () => {
       const { state } = await client.admin().describeTransaction(outcome);
       return !state.startsWith("Prepare");
     });
@@ -93,7 +87,7 @@ export async function writeQueue(client: Client): Promise<void> {
     },
     { retry: { attempts: 3, backoffMs: [dayMs / 2, dayMs / 2] } },
   );
-  await until(async () => (await queue.counts()).dead === 1);
+  await until("one job is dead", async () => (await queue.counts()).dead === 1);
   await worker.close();
   await running;
   await queue.add({ value: "ready" }, { id: "once", deduplicateMs: dayMs });
@@ -118,5 +112,8 @@ export async function writeStreams(client: Client, stateDir: string): Promise<vo
     await producer.send(sales, { key: "oslo", value, timestampMs: writtenAtMs });
   }
   await using app = await shop.start(client, { stateDir });
-  await until(async () => (await app.tables.counts.get("oslo")) === 2);
+  await until(
+    "the app has counted the sales",
+    async () => (await app.tables.counts.get("oslo")) === 2,
+  );
 }

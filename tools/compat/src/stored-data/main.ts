@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { sordiniVersion } from "@sordini/server/version";
+import { until } from "@sordini/toolkit/until";
 import * as contents from "./contents.ts";
 import { connect, fixturesDirectory, moveClockTo, startNode, writtenAtMs } from "./fixture.ts";
 
@@ -41,7 +42,7 @@ async function writeData(): Promise<void> {
   await client.producer().send("recent", { key: "ada", value: "only in the journal" });
   await client.admin().createBackup();
   // Tiering removes the last record of `clicks` from the disk.
-  await contents.until(() => segmentsWith("cart").length === 0);
+  await until("no segment has the key 'cart'", () => segmentsWith("cart").length === 0);
 
   // A power failure loses the unsynced segment, so that a reader has to replay the journal.
   await cluster.node(1).kill();

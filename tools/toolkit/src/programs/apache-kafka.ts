@@ -4,11 +4,11 @@ import { once } from "node:events";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { freePorts } from "@sordini/testing";
 import { apis } from "@sordini/wire";
 import { type ExactConnectionOptions as Address, ExactConnection } from "@sordini/client/internal";
+import { until } from "../until.ts";
 
 const host = "127.0.0.1";
 const startMsMax = 600_000;
@@ -186,16 +186,15 @@ export class ApacheKafkaNode implements Disposable {
   }
 }
 
-async function untilStarted(
+function untilStarted(
   nodes: readonly ApacheKafkaNode[],
   isStarted: () => Promise<boolean>,
 ): Promise<void> {
-  const deadlineMs = performance.now() + startMsMax;
-  while (!(await isStarted())) {
+  return until({ what: "Apache Kafka has started", maxMs: startMsMax, pollMs }, async () => {
+    if (await isStarted()) return true;
     for (const node of nodes) node.checkRunning();
-    if (performance.now() > deadlineMs) throw new Error("Apache Kafka did not start in time");
-    await sleep(pollMs);
-  }
+    return false;
+  });
 }
 
 /** `ports` lists the brokers' ports, followed by the controllers' ports. */

@@ -11,7 +11,7 @@ import {
   untilPartitions,
   untilWritable,
 } from "../../systems/topics.ts";
-import { timed } from "../../systems/until.ts";
+import { timed } from "../../systems/timing.ts";
 
 const samplesMax = 3;
 const idleMs = 4000;

@@ -3,11 +3,12 @@
 
 import { Prng } from "@sordini/base";
 import { placeReplicas } from "@sordini/metadata";
+import { until } from "@sordini/toolkit/until";
 import type { Figures, Row, Samples, Settings } from "../../measuring/row.ts";
 import { takeTurns, totalOf } from "../../measuring/turns.ts";
 import { type SordiniCluster, startSordini } from "../../systems/clusters.ts";
 import { ControlGroup } from "../../systems/control-group.ts";
-import { until } from "../../systems/until.ts";
+import { waitLimits } from "../../systems/timing.ts";
 import { type Report, startLoad } from "./load.ts";
 
 interface Experiment {
@@ -139,7 +140,7 @@ async function startBrokers(
   };
   const settings = { ...retention, "sordini.broker.count": `${count}` };
   const cluster = stack.use(await startSordini({ brokers: 1, settings, onLogLine }));
-  await until(`${count} brokers are serving`, async () => {
+  await until({ ...waitLimits, what: `${count} brokers are serving` }, async () => {
     const { brokers: serving } = await cluster.client.admin().describeCluster();
     return serving.length === count && brokers.length === count;
   });

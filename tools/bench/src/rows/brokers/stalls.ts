@@ -2,11 +2,12 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Admin, type Client, SordiniError, type TopicDescription } from "@sordini/client";
+import { until } from "@sordini/toolkit/until";
 import { IdleProcess, LongestStall, stallProbeLauncher } from "../../measuring/probes.ts";
 import { memoryMbOf } from "../../measuring/processes.ts";
 import { type Figures, log, ownSide, type Row } from "../../measuring/row.ts";
 import { type SordiniCluster, startSordini } from "../../systems/clusters.ts";
-import { timed, until } from "../../systems/until.ts";
+import { timed, waitLimits } from "../../systems/timing.ts";
 
 const topic = "bench";
 const partitionCount = 10_000;
@@ -60,7 +61,7 @@ async function measure(scale: number): Promise<Figures> {
   const partitions = Math.ceil(partitionCount * scale);
   const creationS = await phase("creation", async () => {
     await admin.createTopics([{ name: topic, partitions, replicationFactor: 3 }]);
-    await until("every leader serves requests", () => areServed(admin));
+    await until({ ...waitLimits, what: "every leader serves requests" }, () => areServed(admin));
   });
   await phase("idle", pause);
   const idleMb = Math.max(...cluster.nodes.map((node) => memoryMbOf(node.pid(), "VmRSS")));
@@ -108,11 +109,14 @@ function untilAll(
   { client }: SordiniCluster,
   condition: (partition: TopicDescription["partitions"][number]) => boolean,
 ): Promise<void> {
-  return until("all partitions have reached the expected state", async () => {
-    await sleep(pollMs);
-    const [description] = await client.admin().describeTopics([topic]);
-    return description?.partitions.every(condition) === true;
-  });
+  return until(
+    { ...waitLimits, what: "all partitions have reached the expected state" },
+    async () => {
+      await sleep(pollMs);
+      const [description] = await client.admin().describeTopics([topic]);
+      return description?.partitions.every(condition) === true;
+    },
+  );
 }
 
 async function areServed(admin: Admin): Promise<boolean> {

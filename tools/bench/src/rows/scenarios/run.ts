@@ -4,7 +4,8 @@ import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { until } from "../../systems/until.ts";
+import { until } from "@sordini/toolkit/until";
+import { waitLimits } from "../../systems/timing.ts";
 import type { QueueSettings, ScenarioQueue, Servers, WorkerSettings } from "./system.ts";
 import { type SystemName, systems } from "./systems.ts";
 import type { Outcome } from "./verdict.ts";
@@ -45,7 +46,10 @@ export class ScenarioRun implements AsyncDisposable {
   }
 
   untilStarts(count: number): Promise<void> {
-    return until(`${count} jobs have started`, () => this.#idsOf("started").length >= count);
+    return until(
+      { ...waitLimits, what: `${count} jobs have started` },
+      () => this.#idsOf("started").length >= count,
+    );
   }
 
   /** Waits until the queues are empty, or for four minutes, and counts what has happened. */

@@ -1,7 +1,8 @@
 import { Client, json, RetryAfter } from "@sordini/client";
+import { until } from "@sordini/toolkit/until";
 import { startSordini } from "../../systems/clusters.ts";
 import { Redis } from "../../systems/redis.ts";
-import { until } from "../../systems/until.ts";
+import { waitLimits } from "../../systems/timing.ts";
 import { loadBullMq } from "../queues/bullmq.ts";
 import {
   backoffMs,
@@ -32,7 +33,7 @@ async function startBrokers(): Promise<Servers> {
       for (const node of cluster.local.nodes) {
         await (signal === "SIGKILL" ? node.kill() : node.stop());
         await node.start();
-        await until("the cluster is healthy", async () => {
+        await until({ ...waitLimits, what: "the cluster is healthy" }, async () => {
           return (await admin.checkHealth()).status === "healthy";
         });
       }

@@ -1,12 +1,13 @@
 import type { Admin, Client, StoredPartition } from "@sordini/client";
 import { callOptionsFor, listAll } from "@sordini/object-storage";
 import { openObjectStore } from "@sordini/server/object-store";
+import { until } from "@sordini/toolkit/until";
 import { LiveMemory } from "../../measuring/probes.ts";
 import { memoryMbOf } from "../../measuring/processes.ts";
 import { type Figures, ownSide, type Samples } from "../../measuring/row.ts";
 import { percentileOf } from "../../measuring/statistics.ts";
 import { startSordini } from "../../systems/clusters.ts";
-import { until } from "../../systems/until.ts";
+import { waitLimits } from "../../systems/timing.ts";
 import { fill, finishUploads, mebibyte } from "./fill.ts";
 
 const topic = "tiered";
@@ -51,7 +52,7 @@ export async function measureTiering(url: string, bytes: number): Promise<Sample
 
 async function untilTrimmed(admin: Admin): Promise<StoredPartition> {
   let stored: StoredPartition | undefined;
-  await until("only the tail is on disk", async () => {
+  await until({ ...waitLimits, what: "only the tail is on disk" }, async () => {
     [stored] = (await admin.describeObjectStore({ topic })).flatMap((each) => each.partitions);
     return stored !== undefined && stored.localBytes <= localBytes + segmentBytes;
   });
@@ -91,7 +92,7 @@ async function download(url: string, concurrency: number): Promise<number> {
 async function move(admin: Admin, nodeId: number): Promise<number> {
   const startedMs = performance.now();
   await admin.movePartitions([{ topic, partition: 0, replicas: [nodeId] }]);
-  await until("the partition has moved", async () => {
+  await until({ ...waitLimits, what: "the partition has moved" }, async () => {
     const [described] = await admin.describeTopics([topic]);
     return described?.partitions[0]?.replicas.join() === String(nodeId);
   });

@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { until } from "@sordini/toolkit/until";
 import { cpuSecondsOf } from "../../measuring/processes.ts";
 import { ownSide, type Samples } from "../../measuring/row.ts";
 import { takeTurns } from "../../measuring/turns.ts";
 import { type Cluster, startSordini } from "../../systems/clusters.ts";
 import { createTopic } from "../../systems/topics.ts";
-import { until } from "../../systems/until.ts";
+import { waitLimits } from "../../systems/timing.ts";
 import { fill, mebibyte } from "./fill.ts";
 
 const objectBytes = 16 * mebibyte;
@@ -35,7 +36,7 @@ export async function measureUploads(objectStore: string, turnBytes: number): Pr
 
 /** Each broker leads one partition. What does not fill an object is uploaded in the next turn. */
 function untilUploaded({ client }: Cluster): Promise<void> {
-  return until("all full objects are uploaded", async () => {
+  return until({ ...waitLimits, what: "all full objects are uploaded" }, async () => {
     await sleep(500);
     const brokers = await client.admin().describeObjectStore();
     return brokers.every(({ status, error }) => {

@@ -6,8 +6,8 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { type Admin, Client } from "@sordini/client";
 import { topology, tumbling } from "@sordini/streams";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { commit } from "../../restore/load.ts";
-import { until } from "../../waiting.ts";
 import type { Activity } from "../run-log.ts";
 import { type NumberedTopic, payments, receipts, recent, totals, windows } from "../topics.ts";
 import { recentCount } from "./compaction.ts";
@@ -69,7 +69,7 @@ export async function runPayments(context: Context): Promise<void> {
       }),
     );
     return (countPerShop: number) =>
-      until(
+      untilWithRetries(
         { what: `${topic.name} has ${countPerShop} records of each shop`, maxMs: resultMsMax },
         async () => sequences.count === countPerShop * shops.length,
       );

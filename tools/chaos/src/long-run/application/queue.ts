@@ -1,8 +1,8 @@
 import { randomInt } from "node:crypto";
+import { untilWithRetries } from "@sordini/toolkit/until";
 import { JobLoad } from "../../queues/job-load.ts";
 import { deadTopic, group, type JobEvent, jobsTopic, work } from "../../queues/jobs.ts";
 import { checkJobs } from "../../queues/verdict.ts";
-import { until } from "../../waiting.ts";
 import { type Context, resultMsMax } from "./context.ts";
 
 const idsPerRound = 1_000;
@@ -34,7 +34,9 @@ export async function runQueue({ client, log }: Context): Promise<void> {
       checkJobs({ ...seen, added, killsBeganMs: Infinity, killedAtMs: new Map() });
     const isRead = () => added.every((job) => job.isCancelled || seen.appendedIds.includes(job.id));
     const wait = { what: "all jobs have finished", maxMs: resultMsMax };
-    await log.attempt("The queue", () => until(wait, async () => isRead() && check().lost === 0));
+    await log.attempt("The queue", () =>
+      untilWithRetries(wait, async () => isRead() && check().lost === 0),
+    );
     const { violations, repeats, done, cancelled, dead } = check();
     const ids = [...seen.events.map(({ id }) => id), ...seen.appendedIds, ...seen.deadIds];
     const earlier = ids.filter((id) => id < firstId);
