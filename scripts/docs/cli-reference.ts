@@ -1,5 +1,6 @@
 // Generates docs/reference/cli.md from the same definitions that `sordini --help` prints.
 
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import {
   commandAliases,
   optionAliases,
@@ -8,7 +9,7 @@ import {
   processContext,
   type Tool,
 } from "sordini";
-import { code, generatedNote, prose, table } from "./markdown.ts";
+import { code, generatedNote, prose } from "./markdown.ts";
 
 type Command = ReturnType<typeof createProgram>;
 
@@ -81,9 +82,9 @@ export function cliPage(): string {
     intro,
     generatedNote("packages/cli"),
     connectionIntro,
-    table(["Option", "Meaning"], connectionOptions),
+    `${markdownTable(["Option", "Meaning"], connectionOptions)}\n`,
     habitsIntro,
-    table(["You can type", "It means", "Where"], habitRows()),
+    `${markdownTable(["You can type", "It means", "Where"], habitRows())}\n`,
     ...sectionsOf(program, "sordini"),
   ].join("\n");
 }
@@ -123,7 +124,7 @@ function sectionsOf(command: Command, name: string): string[] {
     `${prose(command.description())}\n`,
     ...(hasPreviewJson ? [previewNote] : []),
     `Usage: ${code(`${name} ${command.usage()}`)}\n`,
-    ...(rows.length === 0 ? [] : [table(["Argument or option", "Meaning"], rows)]),
+    ...(rows.length === 0 ? [] : [`${markdownTable(["Argument or option", "Meaning"], rows)}\n`]),
     ...epilogueOf(command),
   ];
 }
@@ -140,7 +141,7 @@ function toolSectionsOf({ description, usage, subcommands }: Tool, name: string)
   return [
     `## ${name}\n`,
     `${prose(description)}\n`,
-    ...(rows.length === 0 ? [] : [table(["Flag", "Meaning"], rows)]),
+    ...(rows.length === 0 ? [] : [`${markdownTable(["Flag", "Meaning"], rows)}\n`]),
   ];
 }
 

@@ -2,8 +2,9 @@
 
 import { errorCode, type ErrorName } from "@sordini/base";
 import { type ErrorCode, SordiniError } from "@sordini/client";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import { errorAdvice } from "./error-advice.ts";
-import { code, generatedNote, table } from "./markdown.ts";
+import { code, generatedNote } from "./markdown.ts";
 
 const intro = `# Errors
 
@@ -22,7 +23,11 @@ export function errorsPage(): string {
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, advice]) => [`${code(name)} (${describeCode(name as ErrorCode)})`, ...advice]);
   const titles = ["Error", "Meaning", "What to do"];
-  return [intro, generatedNote("scripts/docs/error-advice.ts"), table(titles, rows)].join("\n");
+  return [
+    intro,
+    generatedNote("scripts/docs/error-advice.ts"),
+    `${markdownTable(titles, rows)}\n`,
+  ].join("\n");
 }
 
 export function isSdkOnly(name: ErrorCode): name is Exclude<ErrorCode, ErrorName> {

@@ -1,7 +1,8 @@
 // Generates docs/reference/metrics.md from the table that defines the metrics.
 
 import { type MetricSection, metricSections } from "@sordini/server/metric-definitions";
-import { code, generatedNote, prose, table } from "./markdown.ts";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
+import { code, generatedNote, prose } from "./markdown.ts";
 
 const intro = `# Metrics
 
@@ -43,5 +44,7 @@ function sectionText({ title, reportedBy, isClusterWide, metrics }: MetricSectio
   ]);
   const paths = isClusterWide ? " Also on `/metrics/cluster`." : "";
   const titles = ["Name", "Type", "Labels", "Meaning"];
-  return [`## ${title}\n`, `${reportedBy}${paths}\n`, table(titles, rows)].join("\n");
+  return [`## ${title}\n`, `${reportedBy}${paths}\n`, `${markdownTable(titles, rows)}\n`].join(
+    "\n",
+  );
 }

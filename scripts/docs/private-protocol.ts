@@ -5,10 +5,11 @@ import { join } from "node:path";
 import { isObjectProperty, type Node, type ObjectProperty, traverseFast } from "@babel/types";
 import { errorCode } from "@sordini/base";
 import type { ErrorCode } from "@sordini/client";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import * as wire from "@sordini/wire";
 import { errorAdvice } from "./error-advice.ts";
 import { isSdkOnly } from "./error-reference.ts";
-import { code, generatedNote, prose, table } from "./markdown.ts";
+import { code, generatedNote, prose } from "./markdown.ts";
 import { docstringOf, exportsOf, statementsOf } from "./module-exports.ts";
 import { root } from "./pages.ts";
 import { internalTopics, recordHeaders } from "./private-names.ts";
@@ -37,34 +38,40 @@ ${generatedNote("scripts/docs/private-protocol.ts")}
 
 Their schemas are in \`packages/wire/src/private\`.
 
-${table(["Key", "Name", "Purpose"], apiRows())}
+${markdownTable(["Key", "Name", "Purpose"], apiRows())}
+
 ## Tagged fields
 
 These fields extend Kafka's own messages. A tag is unique only within its struct.
 
-${table(["Message", "Field", "Tag", "Meaning"], kafkaApis.flatMap(fieldRows))}
+${markdownTable(["Message", "Field", "Tag", "Meaning"], kafkaApis.flatMap(fieldRows))}
+
 ## JSON calls
 
 A \`Call\` request has the name of a method and its argument as JSON. The types of the arguments and
 results are in \`packages/model/src/calls/table.ts\`.
 
-${table(["Method", "Purpose"], callRows())}
+${markdownTable(["Method", "Purpose"], callRows())}
+
 ## Error codes
 
 Sordini adds no error code to Kafka's own messages. A \`Call\` to the schema registry can fail with
 these codes, which are those of Confluent's REST API. [Errors](errors.md) explains them.
 
-${table(["Code", "Name"], errorRows())}
+${markdownTable(["Code", "Name"], errorRows())}
+
 ## Record headers
 
 Any client that reads these records sees their headers.
 
-${table(["Header", "Meaning"], rowsOf(recordHeaders))}
+${markdownTable(["Header", "Meaning"], rowsOf(recordHeaders))}
+
 ## Internal topics
 
 Do not write to these topics. \`APP\` stands for the name of a Streams app.
 
-${table(["Topic", "Contents"], rowsOf(internalTopics))}
+${markdownTable(["Topic", "Contents"], rowsOf(internalTopics))}
+
 ## Commit metadata
 
 If an application commits an offset without metadata of its own, the SDK may store \`sordini:\`

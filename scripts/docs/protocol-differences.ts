@@ -1,11 +1,12 @@
 import { acceptedDifferences } from "@sordini/compat/accepted-differences";
 import { kafkaVersion } from "@sordini/toolkit/java";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import { generatedNote } from "./markdown.ts";
 
 /** Returns the text of docs/migrate/protocol-differences.md. */
 export function protocolDifferencesPage(): string {
   const rows = acceptedDifferences.map(({ request, kafka, sordini, reason }) => {
-    return `| ${request} | ${kafka} | ${sordini} | ${reason} |`;
+    return [request, kafka, sordini, reason];
   });
   return `# Protocol differences
 
@@ -20,8 +21,6 @@ It does not cover failures or clusters of several nodes. [From Apache Kafka](./f
 lists missing features and operational differences.
 
 ${generatedNote("tools/compat/src/diff/accepted-differences.ts")}
-| Request | Apache Kafka | Sordini | Why |
-| --- | --- | --- | --- |
-${rows.join("\n")}
+${markdownTable(["Request", "Apache Kafka", "Sordini", "Why"], rows)}
 `;
 }

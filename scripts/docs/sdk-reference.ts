@@ -4,9 +4,10 @@
 import { join, posix } from "node:path";
 import type { ExportNamedDeclaration, Node } from "@babel/types";
 import { client, type Product, streams, testing } from "@sordini/release/products";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import Slugger from "github-slugger";
 import { type Sections, sdkSubjects, streamsSections, testingSections } from "./api-pages.ts";
-import { code, generatedNote, prose, table } from "./markdown.ts";
+import { code, generatedNote, prose } from "./markdown.ts";
 import { docstringOf, type Export, exportsOf, isInternal, textOf } from "./module-exports.ts";
 import { root } from "./pages.ts";
 
@@ -40,7 +41,11 @@ export function apiPages(): Map<string, string> {
     `[${title}](sdk/${name}.md)`,
     summary,
   ]);
-  const index = [sdkIntro, generatedNote("packages/client"), table(["Page", "Subject"], rows)];
+  const index = [
+    sdkIntro,
+    generatedNote("packages/client"),
+    `${markdownTable(["Page", "Subject"], rows)}\n`,
+  ];
   const sdkPages = subjects.map(([name, { title, summary, sections }]) => ({
     path: `docs/reference/sdk/${name}.md`,
     intro: `# ${title} API\n\n${summary} This page is part of the [SDK reference](../sdk.md).\n`,

@@ -3,7 +3,7 @@
 import { existsSync, statfsSync } from "node:fs";
 import { availableParallelism, cpus, tmpdir } from "node:os";
 import { installDirectory } from "@sordini/toolkit/install";
-import { markdownTable } from "@sordini/toolkit/markdown-table";
+import { figureTable } from "@sordini/toolkit/markdown-table";
 import { catalog } from "./catalog.ts";
 import { missingOf } from "./measuring/needs.ts";
 import { differenceOf, readResults, type Results, writeResults } from "./measuring/results.ts";
@@ -35,7 +35,7 @@ async function main(options: Options): Promise<number> {
   const selected = selectRows(catalog, options.names);
   if (options.action === "list") {
     const lines = selected.map(({ name, groups, title }) => [name, groups.join(" "), title]);
-    return print(markdownTable([["Row", "Groups", "Title"], ...lines]));
+    return print(figureTable(["Row", "Groups", "Title"], lines));
   }
   if (options.action === "report") {
     return report(selected, readResults(options.resultsFile as string));

@@ -1,7 +1,7 @@
 // This file holds the capacity model of docs/operations/sizing.md. The model assumes that CPU time
 // grows in proportion to the load, and that the load is spread evenly over the brokers.
 
-import { markdownTable } from "@sordini/toolkit/markdown-table";
+import { figureTable } from "@sordini/toolkit/markdown-table";
 import type { Results } from "../measuring/results.ts";
 import { summarize } from "../measuring/statistics.ts";
 
@@ -29,7 +29,7 @@ export function describeCosts(results: Results): string {
     const { measured, perCore, unit } = costOf(results, name);
     return [labels[name], measured, `${rough(perCore)} ${unit}`];
   });
-  return markdownTable([["Work", "CPU time of all brokers", "Throughput per busy core"], ...lines]);
+  return figureTable(["Work", "CPU time of all brokers", "Throughput per busy core"], lines);
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { markdownTable } from "@sordini/toolkit/markdown-table";
+import { figureTable } from "@sordini/toolkit/markdown-table";
 import { catalog } from "../catalog.ts";
 import { readResults, type Results } from "../measuring/results.ts";
 import { ownSide, type Settings } from "../measuring/row.ts";
@@ -87,7 +87,7 @@ export function documentsOf(results: Results, read: (path: string) => string): M
 function comparisonTable(cells: readonly (readonly string[])[], peerTitle: string): string {
   if (cells.length === 0) return "Nothing was measured.";
   const titles = ["Measurement", ownSide, "Beside", peerTitle, "Ratio", `${ownSide} is`];
-  return markdownTable([titles, ...cells]);
+  return figureTable(titles, cells);
 }
 
 /** Only a row's first line has its title, so that the lines of one row read as a block. */
@@ -120,7 +120,7 @@ function clientTable(lines: readonly Line[]): string {
   });
   if (cells.length === 0) return "Nothing was measured.";
   const titles = ["Client", "Records/s", "CPU µs/record", "Peak MB", "Sordini's rate over it"];
-  return markdownTable([titles, ...cells]);
+  return figureTable(titles, cells);
 }
 
 /** Replaces the text between each section's delimiters. Throws if a section has no delimiters. */

@@ -1,6 +1,6 @@
 // This file formats results as Markdown whose columns are aligned, so it also reads well as text.
 
-import { markdownTable } from "@sordini/toolkit/markdown-table";
+import { figureTable } from "@sordini/toolkit/markdown-table";
 import type { Results } from "../measuring/results.ts";
 import { type Metric, ownSide, type Row, type Samples } from "../measuring/row.ts";
 import { type Estimate, type Summary, summarize } from "../measuring/statistics.ts";
@@ -45,7 +45,7 @@ export function reportOf(rows: readonly Row[], results: Results): string {
       formatTarget(metric, other),
     ]);
   });
-  return cells.length === 0 ? "Nothing was measured." : markdownTable([titles, ...cells]);
+  return cells.length === 0 ? "Nothing was measured." : figureTable(titles, cells);
 }
 
 /** Returns one line of progress, with the first metric of each side. */

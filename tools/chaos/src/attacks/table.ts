@@ -1,3 +1,4 @@
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import type { AttackResult } from "./attack-run.ts";
 
 /** The largest acceptable ratio of the p99 latency during an attack to the p99 before it. */
@@ -30,21 +31,32 @@ export function floodsLog({ linesPerSecond }: AttackResult): boolean {
 
 /** Formats the results as a Markdown table. */
 export function describeResults(results: readonly AttackResult[]): string {
-  const head = [
-    "| attack | peak memory | CPU of node, attacker | tick p99, max, max CPU | " +
-      "producer p99 before, during | consumer p99 before, during | " +
-      "log lines/s | session | read back | verdict |",
-    "| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |",
+  const titles = [
+    "attack",
+    "peak memory",
+    "CPU of node, attacker",
+    "tick p99, max, max CPU",
+    "producer p99 before, during",
+    "consumer p99 before, during",
+    "log lines/s",
+    "session",
+    "read back",
+    "verdict",
   ];
-  return [...head, ...results.map(describeRow)].join("\n");
+  return markdownTable(titles, results.map(cellsOf));
 }
 
+/** Formats one result as a line that shows the progress of a run. */
 export function describeRow(result: AttackResult): string {
+  return cellsOf(result).join(" | ");
+}
+
+function cellsOf(result: AttackResult): string[] {
   const { ticks, before, during, brokenSessions, elections, missing, acknowledged } = result;
   const { linesPerSecond } = result;
   const session =
     brokenSessions + elections === 0 ? "intact" : `${brokenSessions} lost, ${elections} elections`;
-  const cells = [
+  return [
     result.name,
     `${result.rssMiBMax} MiB`,
     `${percent(result.cpuFraction)}, ${percent(result.attackerCpuFraction)}`,
@@ -56,7 +68,6 @@ export function describeRow(result: AttackResult): string {
     missing === null ? "not readable" : `${acknowledged - missing} of ${acknowledged}`,
     verdictOf(result),
   ];
-  return `| ${cells.join(" | ")} |`;
 }
 
 function verdictOf(result: AttackResult): string {

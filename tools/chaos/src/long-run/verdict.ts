@@ -1,3 +1,4 @@
+import { figureTable } from "@sordini/toolkit/markdown-table";
 import { activities, type Entry, sampleIntervalMs, watchedIds } from "./run-log.ts";
 
 export interface Measure {
@@ -114,8 +115,7 @@ export function verdictOf(entries: readonly Entry[]): Verdict {
 export function reportOf({ minutes, series, totals, failures }: Verdict): string {
   const rows = series.map(({ name, unit, third, fourth, percent, percentMax }) => {
     const format = (mean: number) => (unit === "" ? mean.toFixed(0) : `${mean.toFixed(2)} ${unit}`);
-    const cells = [name, format(third), format(fourth), `${percent.toFixed(1)}%`, `${percentMax}%`];
-    return `| ${cells.join(" | ")} |`;
+    return [name, format(third), format(fourth), `${percent.toFixed(1)}%`, `${percentMax}%`];
   });
   const outcome = failures.length === 0 ? "passed" : `failed ${failures.length} of its checks`;
   const counts = Array.from(totals, ([name, total]) => `${total.toLocaleString("en")} ${name}`);
@@ -123,9 +123,7 @@ export function reportOf({ minutes, series, totals, failures }: Verdict): string
     `The run of ${Math.round(minutes)} minutes ${outcome}.`,
     ...failures.slice(0, failuresShownMax).map((failure) => `- ${failure}`),
     "",
-    "| Measure | Third quarter | Fourth quarter | Growth | Limit |",
-    "| --- | --: | --: | --: | --: |",
-    ...rows,
+    figureTable(["Measure", "Third quarter", "Fourth quarter", "Growth", "Limit"], rows),
     "",
     `It counted ${new Intl.ListFormat("en").format(counts)}.\n`,
   ].join("\n");

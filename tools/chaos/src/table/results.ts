@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { figureTable } from "@sordini/toolkit/markdown-table";
 import type { Measurement } from "./measure.ts";
 import { type Product, products } from "./products.ts";
 import { scenarios } from "./scenarios.ts";
@@ -26,15 +27,16 @@ export function formatTable(): string {
   const columns = products.map(readResults);
   const rows = scenarios.map(({ name, title }) => {
     const results = columns.map((column) => column[name]);
-    return `| ${[title, ...results.map(formatLost), ...results.map(formatOutage)].join(" | ")} |`;
+    return [title, ...results.map(formatLost), ...results.map(formatOutage)];
   });
-  return [
-    "| Fault | Records lost: Sordini | Kafka | Seconds without writes: Sordini | Kafka |",
-    "| --- | --: | --: | --: | --: |",
-    ...rows,
-    "",
-    ...products.flatMap(formatConditions),
-  ].join("\n");
+  const titles = [
+    "Fault",
+    "Records lost: Sordini",
+    "Kafka",
+    "Seconds without writes: Sordini",
+    "Kafka",
+  ];
+  return [figureTable(titles, rows), "", ...products.flatMap(formatConditions)].join("\n");
 }
 
 function formatLost(result: Result | undefined): string {

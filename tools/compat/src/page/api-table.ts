@@ -1,7 +1,7 @@
 import { kafkaVersion } from "@sordini/toolkit/java";
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import { apiByKey } from "@sordini/wire";
 import { readRecording } from "../diff/recordings.ts";
-import { table } from "./markdown.ts";
 
 /** The names of the client-facing APIs that have no schema in `wire`, by API key. */
 const unsupportedApis: Readonly<Record<number, string>> = {
@@ -57,7 +57,7 @@ export function apiTable(): string {
           : formatRange([range.minVersion ?? 0, range.maxVersion ?? 0]),
       ];
     });
-  return table(["Key", "API", "Sordini", `Kafka ${kafkaVersion}`], rows);
+  return markdownTable(["Key", "API", "Sordini", `Kafka ${kafkaVersion}`], rows);
 }
 
 function kafkaRanges(): RecordedRanges {

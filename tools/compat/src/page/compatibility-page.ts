@@ -1,3 +1,4 @@
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 import type { Result } from "../checks/run-checks.ts";
 import { knownFailures } from "../known-failures.ts";
 import { checkNames, type ClientReport } from "../results.ts";
@@ -5,7 +6,6 @@ import { shareChecks } from "../share/checks.ts";
 import { shareSuites } from "../share/suites.ts";
 import { apiTable } from "./api-table.ts";
 import { featureTable } from "./features.ts";
-import { table } from "./markdown.ts";
 
 /** The clients of each table. More than four columns of results would not fit on the page. */
 export const clientTables: Readonly<Record<string, readonly string[]>> = {
@@ -198,7 +198,8 @@ function clientSection(
     const results = reports.map((report) => report.results.find(({ check }) => check === name));
     return [name, ...results.map((result) => marks[result?.outcome ?? "untested"])];
   });
-  return `### ${title}\n\n${table(titles, rows)}\n\n${reports.flatMap(notesOf).join("\n")}`.trim();
+  const notes = reports.flatMap(notesOf).join("\n");
+  return `### ${title}\n\n${markdownTable(titles, rows)}\n\n${notes}`.trim();
 }
 
 /** Returns the list items that explain a client's results other than "yes". */
@@ -218,7 +219,7 @@ function notesOf({ name, results }: ClientReport): string[] {
 
 function programTable(title: string, results: readonly Result[]): string {
   const rows = results.map(({ check, outcome }) => [check, marks[outcome]]);
-  return table([title, "Works"], rows);
+  return markdownTable([title, "Works"], rows);
 }
 
 function asCode(result: Result): Result {

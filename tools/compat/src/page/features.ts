@@ -1,5 +1,4 @@
-import { table } from "./markdown.ts";
-
+import { markdownTable } from "@sordini/toolkit/markdown-table";
 const supported: Readonly<Record<string, string>> = {
   "Produce and fetch": "With `acks` 0, 1 and `all`, and with incremental fetch sessions",
   Compression: "gzip, Snappy, LZ4 and zstd",
@@ -33,7 +32,7 @@ const missing: Readonly<Record<string, string>> = {
 
 /** Returns the table of Kafka features that Sordini has or lacks. It is maintained by hand. */
 export function featureTable(): string {
-  return table(
+  return markdownTable(
     ["Feature", "Supported", "Notes"],
     [
       ...Object.entries(supported).map(([feature, note]) => [feature, "yes", note]),

@@ -1,3 +1,4 @@
+import { figureTable } from "@sordini/toolkit/markdown-table";
 import type { BaselineFailure, MutantResult, SearchResult } from "./search.ts";
 import { scenarioOf } from "./seed-slice.ts";
 
@@ -20,7 +21,7 @@ export function describeSearch({ results, baselineFailures }: SearchResult): str
   const caught = results.filter(({ finding }) => finding !== null);
   const notRun = results.filter(({ error }) => error !== null);
   return [
-    ...table([["bug", "breaks", "caught by", "seeds", "time"], ...rows]),
+    figureTable(["bug", "breaks", "caught by", "seeds", "time"], rows),
     "",
     `${caught.length} of ${results.length} planted bugs caught`,
     ...results.filter(hasSurvived).map(({ mutant }) => `survived: ${mutant.name}: ${mutant.what}`),
@@ -58,21 +59,6 @@ function describeBaselineFailure({ seed, focusOf, caughtBy, text }: BaselineFail
 
 function hasSurvived({ finding, error }: MutantResult): boolean {
   return finding === null && error === null;
-}
-
-/** Aligns the columns. The last two hold numbers and are right-aligned. */
-function table(rows: readonly (readonly string[])[]): string[] {
-  const widths = (rows[0] ?? []).map((_, column) =>
-    Math.max(...rows.map((row) => (row[column] ?? "").length)),
-  );
-  return rows.map((row) =>
-    row
-      .map((cell, i) => {
-        const width = widths[i] ?? 0;
-        return i >= row.length - 2 ? cell.padStart(width) : cell.padEnd(width);
-      })
-      .join("  "),
-  );
 }
 
 function firstLine(text: string): string {

@@ -1,4 +1,4 @@
-import { markdownTable } from "@sordini/toolkit/markdown-table";
+import { figureTable } from "@sordini/toolkit/markdown-table";
 import type { ClusterSize } from "./large-cluster.ts";
 import type { Measurement } from "./scenarios.ts";
 
@@ -30,7 +30,7 @@ export function tableOf(rows: readonly Row[]): string {
     row.scenario,
     ...Object.values(columns).map((valueOf) => formatNumber(valueOf(row))),
   ]);
-  return `${markdownTable([titles, ...lines])}\n`;
+  return `${figureTable(titles, lines)}\n`;
 }
 
 function formatNumber(value: number): string {

@@ -15,10 +15,11 @@ const result: SearchResult = {
 
 test("the report has a table and lists what went wrong", () => {
   expect(describeSearch(result)).toBe(`\
-bug           breaks  caught by  seeds   time
-counts-wrong  I6      I6             3  1.2 s
-x             I6      SURVIVED    5000  1.2 s
-y             I6      NOT RUN        0  1.2 s
+| bug          | breaks | caught by | seeds |  time |
+| ------------ | -----: | --------: | ----: | ----: |
+| counts-wrong |     I6 |        I6 |     3 | 1.2 s |
+| x            |     I6 |  SURVIVED |  5000 | 1.2 s |
+| y            |     I6 |   NOT RUN |     0 | 1.2 s |
 
 1 of 3 planted bugs caught
 survived: x: The count is wrong.

@@ -1,7 +1,7 @@
 import { Session } from "node:inspector/promises";
 import type { HeapProfiler, Profiler, Runtime } from "node:inspector";
 import { basename } from "node:path";
-import { markdownTable } from "@sordini/toolkit/markdown-table";
+import { figureTable } from "@sordini/toolkit/markdown-table";
 import { type Figures, log } from "../../measuring/row.ts";
 import { Clients, type Workload } from "./clients.ts";
 import { brokerIds, MemoryCluster } from "./cluster.ts";
@@ -34,7 +34,7 @@ function tableOf(cpu: Account, bytes: Account): string {
     .toSorted((a, b) => weightOf(b) - weightOf(a))
     .slice(0, linesMax)
     .map((name) => [name, (cpu.get(name) ?? 0).toFixed(1), (bytes.get(name) ?? 0).toFixed(0)]);
-  return markdownTable([["Code", "µs", "Bytes"], ...lines]);
+  return figureTable(["Code", "µs", "Bytes"], lines);
 }
 
 function byLayer(account: Account): Account {
