@@ -12,7 +12,7 @@ import {
   type RegisterCall,
   registerModel,
   type RegisterOperation,
-} from "../../src/checkers/metadata/register-model.ts";
+} from "./register-model.ts";
 import {
   type TopicResponse,
   type TopicCall,

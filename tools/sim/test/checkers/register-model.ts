@@ -1,4 +1,4 @@
-import type { Model, Operation } from "./linearizable.ts";
+import type { Model, Operation } from "../../src/checkers/metadata/linearizable.ts";
 
 // Models one broker or cluster setting as a read-write register (I12).
 
