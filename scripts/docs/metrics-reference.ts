@@ -44,7 +44,5 @@ function sectionText({ title, reportedBy, isClusterWide, metrics }: MetricSectio
   ]);
   const paths = isClusterWide ? " Also on `/metrics/cluster`." : "";
   const titles = ["Name", "Type", "Labels", "Meaning"];
-  return [`## ${title}\n`, `${reportedBy}${paths}\n`, `${markdownTable(titles, rows)}\n`].join(
-    "\n",
-  );
+  return `## ${title}\n\n${reportedBy}${paths}\n\n${markdownTable(titles, rows)}\n`;
 }

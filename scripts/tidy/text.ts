@@ -4,8 +4,9 @@ import { matchesGlob } from "node:path";
 import type { Repository, SourceFile } from "./repository.ts";
 import * as rules from "./rules.ts";
 import { lineAt, type Template, valueMark } from "./source.ts";
+import * as banned from "./words.ts";
 
-const { limits } = rules;
+const { limits } = banned;
 
 function writtenFiles({ packages, examples, root }: Repository): SourceFile[] {
   return [...packages, ...examples, root]
@@ -58,8 +59,8 @@ export function coresArePure({ packages }: Repository): string[] {
     if (purity === undefined || purity === "edge") return [];
     const wordsOf = (path: string) =>
       purity === "pure" || rules.pureDirectories.some((directory) => path.startsWith(directory))
-        ? [...rules.impureWords, ...rules.asyncWords]
-        : rules.impureWords;
+        ? [...banned.impureWords, ...banned.asyncWords]
+        : banned.impureWords;
     return files
       .filter(({ isTest }) => !isTest)
       .flatMap(({ path, code }) => occurrences({ path, text: code, words: wordsOf(path) }));
@@ -80,23 +81,23 @@ export function platformStaysConfined({ packages }: Repository): string[] {
   return packages
     .filter(({ id, directory }) => directory.startsWith("packages/") && id !== "platform")
     .flatMap(({ files }) => files.filter(({ isTest }) => !isTest))
-    .flatMap(({ path, text }) => occurrences({ path, text, words: rules.platformWords }));
+    .flatMap(({ path, text }) => occurrences({ path, text, words: banned.platformWords }));
 }
 
 /** Checks that the files which users write are decoded by one function. */
 export function usersTextHasOneDecoder({ packages }: Repository): string[] {
   return packages
-    .filter(({ id }) => rules.userFileReaders.includes(id))
+    .filter(({ id }) => banned.userFileReaders.includes(id))
     .flatMap(({ files }) => files.filter(({ isTest }) => !isTest))
-    .filter(({ path }) => !rules.ownFileReaders.includes(path))
-    .flatMap(({ path, text }) => occurrences({ path, text, words: rules.rawTextWords }));
+    .filter(({ path }) => !banned.ownFileReaders.includes(path))
+    .flatMap(({ path, text }) => occurrences({ path, text, words: banned.rawTextWords }));
 }
 
 /** Checks that no shipped code parses text as HTML. */
 export function textNeverBecomesMarkup({ packages }: Repository): string[] {
   return packages
     .flatMap(({ files }) => files.filter(({ isTest }) => !isTest))
-    .flatMap(({ path, code }) => occurrences({ path, text: code, words: rules.markupWords }));
+    .flatMap(({ path, code }) => occurrences({ path, text: code, words: banned.markupWords }));
 }
 
 /** Checks that no object literal is spread into another, which only evades the formatter. */
@@ -125,10 +126,10 @@ export function nothingIsUnfinished(repository: Repository): string[] {
   const documents = [...repository.texts].filter(
     ([path]) => !read.has(path) && !/\/(generated|testdata)\/|^package-lock/.test(path),
   );
-  const text = rules.unfinishedText;
+  const text = banned.unfinishedText;
   return [
     ...sources.flatMap(({ path, code, comments }) => [
-      ...occurrences({ path, text: code, words: [...rules.unfinishedCode, ...text] }),
+      ...occurrences({ path, text: code, words: [...banned.unfinishedCode, ...text] }),
       ...occurrences({ path, text: comments, words: text }),
     ]),
     ...documents.flatMap(([path, body]) => occurrences({ path, text: body, words: text })),
@@ -138,7 +139,7 @@ export function nothingIsUnfinished(repository: Repository): string[] {
 interface Search {
   readonly path: string;
   readonly text: string;
-  readonly words: readonly rules.BannedWord[];
+  readonly words: readonly banned.BannedWord[];
 }
 
 function occurrences({ path, text, words }: Search): string[] {
@@ -194,10 +195,10 @@ export function commandsAreQuoted({ packages }: Repository): string[] {
 }
 
 function unquotedValuesIn({ text, values }: Template): string[] {
-  return [...text.matchAll(rules.commandText)].flatMap(({ 0: command, index }) => {
+  return [...text.matchAll(banned.commandText)].flatMap(({ 0: command, index }) => {
     const countIn = (part: string) => part.split(valueMark).length - 1;
     const first = countIn(text.slice(0, index));
     const own = values.slice(first, first + countIn(command));
-    return own.filter((value) => !rules.safeInCommand.test(value));
+    return own.filter((value) => !banned.safeInCommand.test(value));
   });
 }

@@ -1,0 +1,107 @@
+// This file lists the banned words and the size limits. The architecture is in rules.ts.
+
+/** A banned word, and the advice that is shown when it is found. */
+export interface BannedWord {
+  readonly pattern: RegExp;
+  readonly instead: string;
+}
+
+/** These words are banned in the code of pure and ported packages, but not in their comments. */
+export const impureWords: readonly BannedWord[] = [
+  // `new Date(someMs)` reads no clock.
+  { pattern: /\bDate\b(?!\(\w+Ms\))/, instead: "take a Clock (packages/base/src/ports.ts)" },
+  { pattern: /\bperformance\b/, instead: "take a Clock" },
+  { pattern: /\bMath\.random\b/, instead: "take an Rng" },
+  { pattern: /\bcrypto\b/, instead: "take an Rng" },
+  { pattern: /\b(set|clear)(Timeout|Interval|Immediate)\b/, instead: "take Timers" },
+  { pattern: /\bqueueMicrotask\b/, instead: "use Timers.soon()" },
+  { pattern: /\bprocess\b\s*[.[]/, instead: "pass the value in; only the edge has a process" },
+  { pattern: /\bBuffer\b/, instead: "use Uint8Array and DataView" },
+  { pattern: /\bconsole\b/, instead: "return the event, or write it to a LogSink" },
+  { pattern: /\blocaleCompare\b|\bIntl\b|\btoLocale\w+/, instead: "compare with < and >" },
+  { pattern: /\b(WeakRef|FinalizationRegistry)\b/, instead: "own the lifetime explicitly" },
+];
+
+/** These words are also banned in pure packages and directories. */
+export const asyncWords: readonly BannedWord[] = [
+  { pattern: /\b(async|await|Promise)\b/, instead: "return what to do, and let the caller wait" },
+];
+
+/** These words are banned in shipped code, because they would turn a record's text into markup. */
+export const markupWords: readonly BannedWord[] = [
+  {
+    pattern: /\b(dangerouslySetInnerHTML|(inner|outer|insertAdjacent)HTML|setHTMLUnsafe|srcdoc)\b/,
+    instead: "render the text as a child of an element",
+  },
+];
+
+/** These words are banned in the code and the strings of packages/, except in `platform`. */
+export const platformWords: readonly BannedWord[] = [
+  {
+    pattern: /\b(process|os)\.platform\b|"(win32|darwin)"|(?<=["`])\/(proc|sys|dev|bin)\b/,
+    instead: "use @sordini/platform",
+  },
+  { pattern: /"(bun|deno)" in\b|\bversions\.(bun|deno)\b/, instead: "use @sordini/platform" },
+];
+
+/** The packages that read the files which users write. */
+export const userFileReaders: readonly string[] = ["cli", "security", "server"];
+
+/** The modules of those packages that read only files which Sordini has written. */
+export const ownFileReaders: readonly string[] = [
+  "packages/cli/src/export/directory.ts",
+  "packages/server/src/config/bootstrap-file.ts",
+  "packages/server/src/ports/directory-lock.ts",
+  "packages/server/src/recovery/moves.ts",
+  "packages/server/src/version.ts",
+];
+
+/** These words are banned in their other modules, because they ignore the text's encoding. */
+export const rawTextWords: readonly BannedWord[] = [
+  {
+    pattern: /\breadFile(Sync)?\(.*"(utf-?8|latin1)"|node:stream\/consumers/,
+    instead: "use @sordini/platform/text",
+  },
+];
+
+/**
+ * Matches a command up to the end of its clause, or a flag that takes a name or a path together
+ * with its value. "sordini node" starts a log message.
+ */
+export const commandText = new RegExp(
+  [
+    /\b(sordini(?! node )|kafka-[a-z-]+\.sh|kcat) ((?![.,;:)]\s)[^"`\n])*/.source,
+    /--(topic|group|profile|store|allow|skip|config|append|cursor|user)[ =][^\s']+/.source,
+    /--(cluster|accept-gaps|tls-\w+)[ =][^\s']+/.source,
+  ].join("|"),
+  "g",
+);
+
+/** Matches the code of a value that is quoted already, or is the number of a node. */
+export const safeInCommand = /^(cliFlags|shellQuote)\(|Flags$|\b(node|broker|observer|awaited)Id$/;
+
+/** These words are banned in the code of every file, including tests. */
+export const unfinishedCode: readonly BannedWord[] = [
+  {
+    pattern: /\b(test|it|describe|suite|bench)(\.\w+)*\.only\b/,
+    instead: "run one test with `vitest -t NAME`",
+  },
+  {
+    pattern: /\b(test|it|describe|suite|bench)(\.\w+)*\.(skip|todo|fails)\b/,
+    instead: "make it pass or delete it; skipIf is allowed",
+  },
+];
+
+/** These words are banned everywhere, including comments and documents. */
+export const unfinishedText: readonly BannedWord[] = [
+  { pattern: /\b(FIXME|TODO|XXX)\b/, instead: "finish it, or open an issue" },
+];
+
+export const limits = {
+  sourceLines: 500,
+  testLines: 800,
+  functionLines: 70,
+  parameters: 3,
+  columns: 100,
+  readmeLines: 10,
+} as const;
