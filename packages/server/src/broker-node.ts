@@ -57,7 +57,7 @@ import type { NodeMetrics } from "./metrics/index.ts";
 import type { OpenNodeSecurity } from "./peers/node-security.ts";
 import type { PeerAcceptance } from "./peers/peer-acceptance.ts";
 import { liveBrokersOf, watchPeers } from "./peers/watch-peers.ts";
-import { systemCrc32c } from "./ports/crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 import type { ServerLog } from "./ports/log.ts";
 import { matchTopics } from "./ports/match-topics.ts";
 import { openSchemaRegistry } from "./ports/schema-registry.ts";

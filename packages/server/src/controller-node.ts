@@ -60,7 +60,7 @@ import {
   boundEndpointsOf,
   warnAboutExposedListeners,
 } from "./listen.ts";
-import { systemCrc32c } from "./ports/crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { checkNoUnfinishedRecovery } from "./recovery/moves.ts";
 import { ServerError } from "./server-error.ts";
 import { sordiniVersion } from "./version.ts";

@@ -8,7 +8,6 @@ export type { ServerConfig } from "./config/server-config.ts";
 export { NodeFiles } from "./files-node.ts";
 export { openObjectStore } from "./object-store/open.ts";
 export { openLogsOffline } from "./offline-logs.ts";
-export { systemCrc32c } from "./ports/crc.ts";
 export { type RunningServer, startServer } from "./server.ts";
 export { ServerError } from "./server-error.ts";
 export { tuneProcess } from "./node-flags.ts";

@@ -10,7 +10,7 @@ import {
 } from "@sordini/storage";
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import { NodeFiles } from "./files-node.ts";
-import { systemCrc32c } from "./ports/crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { descriptorPortions } from "./ports/descriptors.ts";
 import { systemRng } from "./ports/random.ts";
 

@@ -4,7 +4,7 @@ import { readMetaProperties } from "@sordini/storage";
 import type { ServerConfig } from "./config/server-config.ts";
 import { NodeFiles } from "./files-node.ts";
 import { metadataDirectoryOf } from "./node-directories.ts";
-import { systemCrc32c } from "./ports/crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { ServerError } from "./server-error.ts";
 
 /**

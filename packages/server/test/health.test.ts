@@ -12,7 +12,7 @@ import { Acceptor } from "../src/connections/acceptor.ts";
 import { NodeFiles } from "../src/files-node.ts";
 import { checkServerHealth } from "../src/health.ts";
 import { StoreDirectory } from "../src/store/store-directory.ts";
-import { systemCrc32c } from "../src/ports/crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { admittingAll } from "./connections/admissions.ts";
 
 // The health check locates the server from its settings alone.

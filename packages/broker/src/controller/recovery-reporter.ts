@@ -1,6 +1,12 @@
-import type { ControllerAddress } from "@sordini/base";
-import type { BrokerOptions } from "../broker-options.ts";
+import type { Clock, ControllerAddress, NodeId, Uuid } from "@sordini/base";
 import { internalTimeoutMs } from "../limits.ts";
+import type { Peers } from "../ports.ts";
+
+interface Reporter {
+  readonly config: { readonly nodeId: NodeId; readonly incarnationId: Uuid };
+  readonly peers: Peers;
+  readonly clock: Clock;
+}
 
 const reportIntervalMsMin = 200;
 
@@ -10,7 +16,7 @@ const reportIntervalMsMin = 200;
  * uses no timer, because the reports must stop if the disk hangs.
  */
 export function createRecoveryReporter(
-  { config, peers, clock }: Pick<BrokerOptions, "config" | "peers" | "clock">,
+  { config, peers, clock }: Reporter,
   voters: readonly ControllerAddress[],
 ): () => void {
   const { nodeId: brokerId, incarnationId } = config;

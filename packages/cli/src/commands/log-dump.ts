@@ -74,9 +74,10 @@ interface Contents {
 // Collects all batches, because column widths depend on every row. Only headers are kept, so even
 // the largest segment takes just a few megabytes.
 async function readBatches(file: string): Promise<Contents> {
-  const [{ dumpLogFile }, { NodeFiles, systemCrc32c }, { stat }] = await Promise.all([
+  const [{ dumpLogFile }, { NodeFiles }, { systemCrc32c }, { stat }] = await Promise.all([
     import("@sordini/storage/log-dump"),
     import("@sordini/server"),
+    import("@sordini/compression/crc"),
     import("node:fs/promises"),
   ]);
   const stats = await stat(file); // Node's own error names a missing file.

@@ -2,16 +2,7 @@ import type { NodeId } from "@sordini/base";
 import type { AuditSink } from "@sordini/model";
 import type { Caller } from "@sordini/broker";
 import type { ClientApi } from "@sordini/client";
-import type { Image } from "@sordini/metadata";
-
-/** A node's copy of the metadata. It changes while the node runs. */
-export interface NodeMetadata {
-  readonly image: Image;
-  /** False until the node has replayed what was committed when it first reached the quorum. */
-  readonly isCaughtUp: boolean;
-  /** Only the copy of a broker has this. */
-  readonly clusterId?: string;
-}
+import type { NodeMetadata } from "../peers/node-metadata.ts";
 
 /** Prometheus text in slices. Neither method waits for another node. */
 export interface MetricsSource {

@@ -9,7 +9,6 @@ import type { ServerConfig } from "../config/server-config.ts";
 import type { ListenerContext } from "../connections/listener-context.ts";
 import type { ListenerTls } from "../connections/listener-tls.ts";
 import { NodeFiles } from "../files-node.ts";
-import type { MetricsSource } from "../http/served-node.ts";
 import type { NodeDirectories } from "../node-directories.ts";
 import { BrokerMetrics, type MeasuredBroker } from "./broker-metrics.ts";
 import { controllerLines } from "./controller-lines.ts";
@@ -33,7 +32,7 @@ export interface NodeMetricsOptions {
 }
 
 /** The metrics of one node. It is created before the node's roles, because they report to it. */
-export class NodeMetrics implements MetricsSource {
+export class NodeMetrics {
   readonly recorder: Recorder;
   readonly #options: NodeMetricsOptions;
   readonly #disks: readonly DiskSpaceReader[];

@@ -1,6 +1,6 @@
 import type { ScramUsers } from "@sordini/model";
 import { CredentialStore } from "@sordini/broker";
-import type { NodeMetadata } from "../http/served-node.ts";
+import type { NodeMetadata } from "./node-metadata.ts";
 
 /** How soon a connection learns that its user was deleted or its password changed. */
 const changePollMs = 1_000;

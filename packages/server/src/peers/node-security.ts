@@ -19,7 +19,7 @@ import {
 import type { ServerConfig } from "../config/server-config.ts";
 import type { NodeSecurity } from "../connections/listener-context.ts";
 import type { ListenerTls } from "../connections/listener-tls.ts";
-import type { NodeMetadata } from "../http/served-node.ts";
+import type { NodeMetadata } from "./node-metadata.ts";
 import { ServerError } from "../server-error.ts";
 import { dialingSettingsOf, withJavaTrustStore } from "./dialing-settings.ts";
 import { nodeAccessOf } from "./node-access.ts";

@@ -21,7 +21,7 @@ import { brokerOfDirectory } from "../config/additional-brokers.ts";
 import { NodeFiles } from "../files-node.ts";
 import { withFileErrors } from "../ports/file-errors.ts";
 import { StoreDirectory } from "../store/store-directory.ts";
-import { systemCrc32c } from "../ports/crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { ServerError } from "../server-error.ts";
 import { type FoundBroker, type FoundLog, findLogs } from "./found-logs.ts";
 import { isRaftFile, checkNoUnfinishedRecovery } from "./moves.ts";

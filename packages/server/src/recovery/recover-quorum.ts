@@ -13,7 +13,7 @@ import { checkTopicName, NewerRecordError, topicByName } from "@sordini/metadata
 import { FileError, KeyValueStoreError } from "@sordini/storage";
 import { NodeFiles } from "../files-node.ts";
 import { StoreDirectory } from "../store/store-directory.ts";
-import { systemCrc32c } from "../ports/crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { systemRng } from "../ports/random.ts";
 import { ServerError } from "../server-error.ts";
 import type { ExaminedDirectory } from "./examined-directory.ts";

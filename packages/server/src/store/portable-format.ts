@@ -7,7 +7,7 @@
 
 import { viewOf } from "@sordini/base";
 import type { KeyValueOperation } from "@sordini/storage";
-import { systemCrc32c } from "../ports/crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 
 const frameHeaderBytes = 16;
 const operationHeaderBytes = 8;

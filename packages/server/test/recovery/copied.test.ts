@@ -6,7 +6,7 @@ import { DirectoryRaftFiles, recoveredRecords, writeRecovered } from "@sordini/c
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { NodeFiles } from "../../src/files-node.ts";
 import { StoreDirectory } from "../../src/store/store-directory.ts";
-import { systemCrc32c } from "../../src/ports/crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { systemRng } from "../../src/ports/random.ts";
 import { examineDirectories } from "../../src/recovery/examined-directory.ts";
 import {

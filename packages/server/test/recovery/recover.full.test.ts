@@ -11,7 +11,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { NodeFiles } from "../../src/files-node.ts";
 import { StoreDirectory } from "../../src/store/store-directory.ts";
 import { openLogsOffline } from "../../src/offline-logs.ts";
-import { systemCrc32c } from "../../src/ports/crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { systemRng } from "../../src/ports/random.ts";
 import {
   type ExaminedDirectory,

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { callOptionsFor, getManifest, partitionPrefixOf } from "@sordini/object-storage";
 import { chooseBackup, type SourcePorts } from "@sordini/object-storage/restore";
-import { systemCrc32c as crc32c } from "@sordini/server";
+import { systemCrc32c as crc32c } from "@sordini/compression/crc";
 import { openObjectStore } from "@sordini/server/object-store";
 import { startCluster } from "@sordini/testing";
 import { javaCommand } from "@sordini/toolkit/java";

@@ -1,1 +1,0 @@
-export { systemCrc32c } from "@sordini/compression/crc";
