@@ -1,12 +1,10 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  environmentProperties,
-  loadConfig,
-  parseProperties,
-  type ServerConfig,
-} from "@sordini/server";
+import { type ServerConfig } from "@sordini/server-config";
+import { environmentProperties } from "@sordini/server-config/environment";
+import { loadConfig } from "@sordini/server-config/load";
+import { parseProperties } from "@sordini/server-config/properties";
 import { serverNodeFlags } from "@sordini/server/node-flags";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";

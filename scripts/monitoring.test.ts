@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type MetricDefinition, metrics } from "@sordini/server/metric-definitions";
+import { type MetricDefinition, metrics } from "@sordini/telemetry/metric-definitions";
 import { expect, test } from "vitest";
 import { readComposeFile } from "./compose/file.ts";
 import {

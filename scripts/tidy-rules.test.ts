@@ -447,7 +447,10 @@ test("the rules see the code of a TSX file, but not its text", () => {
 
 test("a user's file may not be read as UTF-8 without the decoder", () => {
   const source = 'readFileSync(a, "utf8");\nreadFileSync(keyStore);';
-  const files = { "packages/server/src/a.ts": source, "packages/server/src/version.ts": source };
+  const files = {
+    "packages/server/src/a.ts": source,
+    "packages/server-config/src/version.ts": source,
+  };
   check(text.usersTextHasOneDecoder, { ...manifest("server"), ...files }, [
     'packages/server/src/a.ts:1: readFileSync(a, "utf8": use @sordini/platform/text',
   ]);

@@ -1,11 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import {
-  applyImageConventions,
-  containerDefaults,
-  loadConfig,
-  parseProperties,
-} from "@sordini/server";
+import { containerDefaults } from "@sordini/server-config/container";
+import { applyImageConventions } from "@sordini/server-config/images";
+import { loadConfig } from "@sordini/server-config/load";
+import { parseProperties } from "@sordini/server-config/properties";
 import { describe, expect, test } from "vitest";
 import { readVendorFiles, vendorDirectory, type VendorNode } from "./compose/vendor-files.ts";
 

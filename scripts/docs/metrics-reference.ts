@@ -1,6 +1,6 @@
 // Generates docs/reference/metrics.md from the table that defines the metrics.
 
-import { type MetricSection, metricSections } from "@sordini/server/metric-definitions";
+import { type MetricSection, metricSections } from "@sordini/telemetry/metric-definitions";
 import { markdownTable } from "@sordini/toolkit/markdown-table";
 import { code, generatedNote, prose } from "./markdown.ts";
 
@@ -31,7 +31,7 @@ A coordinator reports up to 100,000 partitions of groups, where each group count
 `;
 
 export function metricsPage(): string {
-  const note = generatedNote("packages/server/src/metrics/definitions.ts");
+  const note = generatedNote("packages/telemetry/src/metrics/definitions.ts");
   return [intro, note, ...metricSections.map(sectionText)].join("\n");
 }
 

@@ -39,8 +39,6 @@ const cores = [
   "object-storage",
 ];
 
-const listeners = ["peers", "kafka-listener"];
-
 /**
  * The import table: one row for each directory in packages/ and tools/, from the lowest layer up.
  */
@@ -123,24 +121,6 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "security",
     ],
   },
-  server: {
-    purity: "edge",
-    imports: [
-      ...cores,
-      "platform",
-      "compression",
-      "controller",
-      "broker",
-      "queues",
-      "security",
-      ...listeners,
-      "client",
-      "schemas",
-      "wire",
-      "registry",
-      "console",
-    ],
-  },
   client: {
     purity: "edge",
     imports: ["base", "model", "platform", "schemas", "records", "compression", "security", "wire"],
@@ -157,7 +137,119 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     imports: ["base", "model", "records", "compression", "client", "schemas", "streams", "search"],
   },
   streams: { purity: "edge", imports: ["base", "model", "platform", "client"] },
-  testing: { purity: "edge", imports: ["platform", "server", "client", "security"] },
+  "node-ports": {
+    purity: "edge",
+    imports: [
+      "base",
+      "broker",
+      "compression",
+      "controller",
+      "object-storage",
+      "platform",
+      "schemas",
+      "storage",
+    ],
+    testImports: ["raft"],
+  },
+  "server-config": {
+    purity: "edge",
+    imports: [
+      "base",
+      "broker",
+      "configs",
+      "metadata",
+      "model",
+      "node-ports",
+      "platform",
+      "security",
+      "storage",
+    ],
+  },
+  listeners: {
+    purity: "edge",
+    imports: [
+      "base",
+      "broker",
+      "configs",
+      "kafka-listener",
+      "metadata",
+      "model",
+      "node-ports",
+      "peers",
+      "platform",
+      "security",
+      "server-config",
+      "storage",
+      "wire",
+    ],
+  },
+  http: {
+    purity: "edge",
+    imports: [
+      "base",
+      "broker",
+      "client",
+      "configs",
+      "console",
+      "kafka-listener",
+      "listeners",
+      "metadata",
+      "model",
+      "node-ports",
+      "peers",
+      "platform",
+      "registry",
+      "security",
+      "server-config",
+    ],
+  },
+  telemetry: {
+    purity: "edge",
+    imports: [
+      "base",
+      "broker",
+      "controller",
+      "listeners",
+      "metadata",
+      "model",
+      "node-ports",
+      "object-storage",
+      "platform",
+      "queues",
+      "raft",
+      "server-config",
+      "storage",
+    ],
+  },
+  server: {
+    purity: "edge",
+    imports: [
+      "base",
+      "broker",
+      "compression",
+      "configs",
+      "controller",
+      "http",
+      "kafka-listener",
+      "listeners",
+      "metadata",
+      "model",
+      "node-ports",
+      "object-storage",
+      "peers",
+      "platform",
+      "queues",
+      "raft",
+      "server-config",
+      "storage",
+      "telemetry",
+    ],
+    testImports: ["records", "security"],
+  },
+  testing: {
+    purity: "edge",
+    imports: ["platform", "node-ports", "server-config", "server", "client", "security"],
+  },
   cli: {
     purity: "edge",
     imports: [
@@ -166,6 +258,9 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "platform",
       "schemas",
       "client",
+      "node-ports",
+      "server-config",
+      "http",
       "server",
       "testing",
       "records",
@@ -211,6 +306,8 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "security",
       "client",
       "streams",
+      "compression",
+      "node-ports",
       "server",
       "testing",
       "toolkit",
@@ -234,12 +331,13 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "testing",
       "cli",
       "configs",
+      "server-config",
       "server",
       "toolkit",
       "sim", // Only the cases of the authorization matrix, which it also sends to Kafka.
     ],
   },
-  toolkit: { purity: "edge", imports: ["base", "wire", "client", "server", "testing"] },
+  toolkit: { purity: "edge", imports: ["base", "wire", "client", "node-ports", "testing"] },
   release: { purity: "edge", imports: ["platform", "console"], testImports: ["base", "model"] },
   bench: {
     purity: "edge",
@@ -258,7 +356,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "kafka-listener",
       "client",
       "streams",
-      "server",
+      "node-ports",
       "testing",
       "release",
       "toolkit",
@@ -353,6 +451,7 @@ const processOwners = [
   "bench",
   "toolkit",
 ];
+export const serverParts = ["node-ports", "server-config", "listeners", "http"];
 
 export const confinements: readonly Confinement[] = [
   {
@@ -367,22 +466,22 @@ export const confinements: readonly Confinement[] = [
   },
   {
     module: /^(level|classic-level|abstract-level)$/,
-    only: ["server", "streams"],
-    reason: "only the server and Streams open a key-value store; take the KeyValueStore port",
+    only: ["node-ports", "streams"],
+    reason: "only the Raft store and Streams open a key-value store; take the KeyValueStore port",
   },
   {
     module: /^@prometheus-io\//,
-    only: ["server"],
-    reason: "only the composition root keeps metrics; call a BrokerMeter or a RequestObserver",
+    only: ["telemetry"],
+    reason: "only telemetry keeps metrics; call a BrokerMeter or a RequestObserver",
   },
   {
     module: /^pino$/,
-    only: ["server"],
-    reason: "only the composition root formats logs; take a LogSink",
+    only: ["node-ports"],
+    reason: "only the log's port formats logs; take a LogSink",
   },
   {
     module: /^node:(net|tls)$/,
-    only: [...processOwners, "security", "peers", "client", "streams"],
+    only: [...processOwners, ...serverParts, "security", "peers", "client", "streams"],
     reason: "only the edge of the system opens sockets",
   },
   {
@@ -398,7 +497,13 @@ export const confinements: readonly Confinement[] = [
 ];
 
 /** The packages that may read environment variables. `schemas` passes a few to its worker. */
-export const environmentReaders: readonly string[] = [...processOwners, "client", "schemas"];
+export const environmentReaders: readonly string[] = [
+  ...processOwners,
+  "node-ports",
+  "listeners",
+  "client",
+  "schemas",
+];
 
 /** Maps the root's devDependencies that are run, not imported, to the word that runs them. */
 export const commandTools: Readonly<Record<string, string>> = {

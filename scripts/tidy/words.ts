@@ -1,5 +1,7 @@
 // This file lists the banned words and the size limits. The architecture is in rules.ts.
 
+import { serverParts } from "./rules.ts";
+
 /** A banned word, and the advice that is shown when it is found. */
 export interface BannedWord {
   readonly pattern: RegExp;
@@ -45,15 +47,15 @@ export const platformWords: readonly BannedWord[] = [
 ];
 
 /** The packages that read the files which users write. */
-export const userFileReaders: readonly string[] = ["cli", "security", "server"];
+export const userFileReaders: readonly string[] = ["cli", "security", "server", ...serverParts];
 
 /** The modules of those packages that read only files which Sordini has written. */
 export const ownFileReaders: readonly string[] = [
   "packages/cli/src/export/directory.ts",
-  "packages/server/src/config/bootstrap-file.ts",
-  "packages/server/src/ports/directory-lock.ts",
+  "packages/server-config/src/bootstrap-file.ts",
+  "packages/node-ports/src/files/directory-lock.ts",
   "packages/server/src/recovery/moves.ts",
-  "packages/server/src/version.ts",
+  "packages/server-config/src/version.ts",
 ];
 
 /** These words are banned in their other modules, because they ignore the text's encoding. */

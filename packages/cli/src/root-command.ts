@@ -1,4 +1,4 @@
-import { sordiniVersion } from "@sordini/server/version";
+import { sordiniVersion } from "@sordini/server-config/version";
 import { Command, Help } from "commander";
 import { withDebug } from "./command.ts";
 import { withConnectionOptions } from "./connection/options.ts";

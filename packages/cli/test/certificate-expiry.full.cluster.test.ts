@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Client } from "@sordini/client";
 import { withForwardSlashes } from "@sordini/platform";
 import { CertificateDirectory, createCa } from "@sordini/security/certificates";
-import { parseProperties } from "@sordini/server";
+import { parseProperties } from "@sordini/server-config/properties";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { expect, test } from "vitest";
 import { runIn, runInProcess } from "./support/console.ts";

@@ -1,5 +1,5 @@
 import { type Admin, Client, type ClusterHealth } from "@sordini/client";
-import { sordiniVersion } from "@sordini/server/version";
+import { sordiniVersion } from "@sordini/server-config/version";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runAt } from "./support/console.ts";

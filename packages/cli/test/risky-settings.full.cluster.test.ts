@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ClusterHealth } from "@sordini/client";
-import { parseProperties } from "@sordini/server";
+import { parseProperties } from "@sordini/server-config/properties";
 import { type Cluster, createCluster, freePorts } from "@sordini/testing";
 import { expect, test } from "vitest";
 import { runAt, runIn } from "./support/console.ts";

@@ -3,7 +3,33 @@ import { assert, type Clock, type Failure, randomUuid, type Rng, type Uuid } fro
 import type { EventLog } from "@sordini/model";
 import { Broker, type Endpoint, type NodeQuarantine } from "@sordini/broker";
 import { ThreadedInspector } from "@sordini/compression";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { rackSelector } from "@sordini/configs";
+import { LazyUserClients } from "@sordini/http/lazy-user-clients";
+import { relayHandlers } from "@sordini/http/relay-handlers";
+import { createTokenCheck } from "@sordini/http/token";
+import {
+  type Audience,
+  closeListeners,
+  type OpenListener,
+  openListeners,
+  boundEndpointsOf,
+  warnAboutExposedListeners,
+} from "@sordini/listeners";
+import {
+  clientLimitsOf,
+  descriptorPortionsOf,
+  type ListenerContext,
+} from "@sordini/listeners/listener-context";
+import { expiringIn, type ListenerTls } from "@sordini/listeners/listener-tls";
+import type { OpenNodeSecurity } from "@sordini/listeners/node-security";
+import type { PeerAcceptance } from "@sordini/listeners/peer-acceptance";
+import { liveBrokersOf, watchPeers } from "@sordini/listeners/watch-peers";
+import { NodeFiles } from "@sordini/node-ports/files";
+import type { ServerLog } from "@sordini/node-ports/log";
+import { matchTopics } from "@sordini/node-ports/match-topics";
+import { memoryLimitBytes } from "@sordini/node-ports/memory-limit";
+import { openSchemaRegistry } from "@sordini/node-ports/schema-registry";
 import {
   createGrpcPeers,
   type GrpcPeers,
@@ -31,38 +57,12 @@ import {
   segmentBytesMaxOn,
 } from "@sordini/storage";
 import { systemClock, systemTimers } from "@sordini/platform/system";
-import { riskySettingsOf, type ServerConfig } from "./config/server-config.ts";
-import type { ConfigWarnings } from "./config-warnings.ts";
-import {
-  clientLimitsOf,
-  descriptorPortionsOf,
-  type ListenerContext,
-} from "./connections/listener-context.ts";
-import { expiringIn, type ListenerTls } from "./connections/listener-tls.ts";
-import { LazyUserClients } from "./delegation/lazy-user-clients.ts";
-import { relayHandlers } from "./delegation/relay-handlers.ts";
-import { createTokenCheck } from "./delegation/token.ts";
+import { riskySettingsOf, type ServerConfig } from "@sordini/server-config";
+import type { ConfigWarnings } from "@sordini/server-config/config-warnings";
+import { ServerError } from "@sordini/server-config/server-error";
+import { sordiniVersion } from "@sordini/server-config/version";
+import type { NodeMetrics } from "@sordini/telemetry/metrics";
 import { featuresOf } from "./features.ts";
-import { NodeFiles } from "./files-node.ts";
-import {
-  type Audience,
-  closeListeners,
-  type OpenListener,
-  openListeners,
-  boundEndpointsOf,
-  warnAboutExposedListeners,
-} from "./listen.ts";
-import { memoryLimitBytes } from "./memory-limit.ts";
-import type { NodeMetrics } from "./metrics/index.ts";
-import type { OpenNodeSecurity } from "./peers/node-security.ts";
-import type { PeerAcceptance } from "./peers/peer-acceptance.ts";
-import { liveBrokersOf, watchPeers } from "./peers/watch-peers.ts";
-import { systemCrc32c } from "@sordini/compression/crc";
-import type { ServerLog } from "./ports/log.ts";
-import { matchTopics } from "./ports/match-topics.ts";
-import { openSchemaRegistry } from "./ports/schema-registry.ts";
-import { ServerError } from "./server-error.ts";
-import { sordiniVersion } from "./version.ts";
 
 export interface BrokerNodeOptions {
   readonly config: ServerConfig;

@@ -11,11 +11,11 @@ import { nextIdentityStep } from "@sordini/controller";
 import { type ChannelTo, describeCallFailure, identify, nodeHandlers } from "@sordini/peers";
 import { nodeService } from "@sordini/peers/rpc";
 import type { Voter } from "@sordini/configs";
+import { closeListeners, openListeners } from "@sordini/listeners";
+import type { ListenerContext } from "@sordini/listeners/listener-context";
 import { systemClock } from "@sordini/platform/system";
-import type { ServerConfig } from "./config/server-config.ts";
-import type { ListenerContext } from "./connections/listener-context.ts";
-import { closeListeners, openListeners } from "./listen.ts";
-import { ServerError } from "./server-error.ts";
+import type { ServerConfig } from "@sordini/server-config";
+import { ServerError } from "@sordini/server-config/server-error";
 import { storedCluster } from "./stored-cluster.ts";
 
 // Each poll opens new connections. The timeout starts short, so that a dead controller delays a

@@ -9,6 +9,7 @@ import {
   type NodeQuarantine,
   versionCalls,
 } from "@sordini/broker";
+import { systemCrc32c } from "@sordini/compression/crc";
 import {
   ContradictionError,
   Controller,
@@ -20,6 +21,19 @@ import {
   quarantinedMetadataIn,
 } from "@sordini/controller";
 import {
+  closeListeners,
+  type OpenListener,
+  openListeners,
+  boundEndpointsOf,
+  warnAboutExposedListeners,
+} from "@sordini/listeners";
+import { controllerUsers } from "@sordini/listeners/controller-users";
+import type { ListenerContext } from "@sordini/listeners/listener-context";
+import { expiringIn, type ListenerTls } from "@sordini/listeners/listener-tls";
+import type { OpenNodeSecurity } from "@sordini/listeners/node-security";
+import type { PeerAcceptance } from "@sordini/listeners/peer-acceptance";
+import { watchPeers } from "@sordini/listeners/watch-peers";
+import {
   checkCommand,
   controllerHandlers,
   peerCallHandlers,
@@ -30,6 +44,9 @@ import {
   raftHandlers,
 } from "@sordini/peers";
 import { type InitialCredential, NewerRecordError } from "@sordini/metadata";
+import { connectionProbe } from "@sordini/node-ports/connection-probe";
+import { NodeFiles } from "@sordini/node-ports/files";
+import { StoreDirectory } from "@sordini/node-ports/raft-store";
 import { defaultRaftOptions } from "@sordini/raft";
 import {
   controllerService,
@@ -41,29 +58,12 @@ import {
 } from "@sordini/peers/rpc";
 import { adviceFor, FileError, KeyValueStoreError } from "@sordini/storage";
 import { systemClock, systemTimers } from "@sordini/platform/system";
-import { readBootstrap } from "./config/bootstrap-file.ts";
-import { advertisedEndpoint } from "./config/controllers.ts";
-import { riskySettingsOf, type ServerConfig } from "./config/server-config.ts";
-import type { ListenerContext } from "./connections/listener-context.ts";
-import { expiringIn, type ListenerTls } from "./connections/listener-tls.ts";
-import { StoreDirectory } from "./store/store-directory.ts";
-import { NodeFiles } from "./files-node.ts";
-import { controllerUsers } from "./peers/controller-users.ts";
-import type { OpenNodeSecurity } from "./peers/node-security.ts";
-import type { PeerAcceptance } from "./peers/peer-acceptance.ts";
-import { watchPeers } from "./peers/watch-peers.ts";
-import { connectionProbe } from "./ports/connection-probe.ts";
-import {
-  closeListeners,
-  type OpenListener,
-  openListeners,
-  boundEndpointsOf,
-  warnAboutExposedListeners,
-} from "./listen.ts";
-import { systemCrc32c } from "@sordini/compression/crc";
+import { riskySettingsOf, type ServerConfig } from "@sordini/server-config";
+import { readBootstrap } from "@sordini/server-config/bootstrap-file";
+import { advertisedEndpoint } from "@sordini/server-config/controllers";
+import { ServerError } from "@sordini/server-config/server-error";
+import { sordiniVersion } from "@sordini/server-config/version";
 import { checkNoUnfinishedRecovery } from "./recovery/moves.ts";
-import { ServerError } from "./server-error.ts";
-import { sordiniVersion } from "./version.ts";
 
 export interface ControllerNodeOptions {
   readonly config: ServerConfig;
@@ -241,7 +241,7 @@ async function loadInitialUsers(config: ServerConfig): Promise<readonly InitialC
 async function loadConfiguredUsers(config: ServerConfig): Promise<readonly InitialCredential[]> {
   const keys = ["sordini.initial.users", "sordini.initial.users.file"];
   if (!keys.some((key) => config.settings.has(key))) return [];
-  const { readInitialUsers } = await import("./config/initial-users.ts");
+  const { readInitialUsers } = await import("@sordini/server-config/initial-users");
   return readInitialUsers(config);
 }
 

@@ -8,7 +8,7 @@ import {
 import type { Voter } from "@sordini/configs";
 import { type ChannelTo, describeCallFailure, identify } from "@sordini/peers";
 import { systemClock } from "@sordini/platform/system";
-import type { ServerConfig } from "./config/server-config.ts";
+import type { ServerConfig } from "@sordini/server-config";
 import { storedCluster, storedVoters } from "./stored-cluster.ts";
 
 const responseMsMax = 1_000;

@@ -1,27 +1,32 @@
 import { resolve } from "node:path";
 import { formatEndpoint, isFailure, randomUuid, utf8Encode } from "@sordini/base";
-import { findKafkaLogs, kafkaLogsMessage, readMetaProperties, replaceFile } from "@sordini/storage";
+import { NodeFiles } from "@sordini/node-ports/files";
+import { systemRng } from "@sordini/node-ports/random";
+import type { ServerConfig } from "@sordini/server-config";
 import {
   type Bootstrap,
   bootstrapDirectoryOf,
   bootstrapFileName,
   readBootstrap,
-} from "./config/bootstrap-file.ts";
-import { withoutDirectoryIds } from "./config/environment.ts";
-import { credentialsOfAddScram } from "./config/initial-users.ts";
-import { type ConfigSources, loadResolvingHosts, readConfig, readSettings } from "./config/read.ts";
-import type { ServerConfig } from "./config/server-config.ts";
-import { NodeFiles } from "./files-node.ts";
-import { lockNodeDirectories } from "./node-directories.ts";
-import { systemRng } from "./ports/random.ts";
-import { ServerError } from "./server-error.ts";
+} from "@sordini/server-config/bootstrap-file";
+import { withoutDirectoryIds } from "@sordini/server-config/environment";
+import { credentialsOfAddScram } from "@sordini/server-config/initial-users";
+import { lockNodeDirectories } from "@sordini/server-config/node-directories";
+import {
+  type ConfigSources,
+  loadResolvingHosts,
+  readConfig,
+  readSettings,
+} from "@sordini/server-config/read";
+import { ServerError } from "@sordini/server-config/server-error";
+import { findKafkaLogs, kafkaLogsMessage, readMetaProperties, replaceFile } from "@sordini/storage";
 import { storedCluster } from "./stored-cluster.ts";
 
 // This module implements Kafka's storage tool. Formatting writes only the bootstrap file, and the
 // first start creates everything else, as it does without formatting.
 
 export { readInitialFeatures } from "./initial-features.ts";
-export { isOperatorError } from "./operator-error.ts";
+export { isOperatorError } from "@sordini/server-config/operator-error";
 
 /** How a controller finds the first voters (KIP-853). */
 export type InitialQuorum =

@@ -1,14 +1,14 @@
 import type { Uuid } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
+import { localSecurityOf } from "@sordini/listeners/local-security";
 import { checkHealth, type NodeRole } from "@sordini/peers/health-check";
+import type { ServerConfig } from "@sordini/server-config";
+import { processConfigsOf } from "@sordini/server-config/additional-brokers";
+import { ConfigError } from "@sordini/server-config/load";
+import { isOperatorError } from "@sordini/server-config/operator-error";
+import { type ConfigSources, readConfig } from "@sordini/server-config/read";
+import { ServerError } from "@sordini/server-config/server-error";
 import { FileError } from "@sordini/storage";
-import { processConfigsOf } from "./config/additional-brokers.ts";
-import { ConfigError } from "./config/load.ts";
-import { type ConfigSources, readConfig } from "./config/read.ts";
-import type { ServerConfig } from "./config/server-config.ts";
-import { isOperatorError } from "./operator-error.ts";
-import { localSecurityOf } from "./peers/local-security.ts";
-import { ServerError } from "./server-error.ts";
 import { brokerOverridesOf, findServerProcess } from "./server-process.ts";
 import { storedCluster } from "./stored-cluster.ts";
 

@@ -1,5 +1,5 @@
 import { newestTransactionVersion, transactionVersionFeature } from "@sordini/metadata";
-import { ServerError } from "./server-error.ts";
+import { ServerError } from "@sordini/server-config/server-error";
 
 /** The features that Kafka's storage tool accepts. */
 const featureNames = [

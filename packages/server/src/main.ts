@@ -3,11 +3,11 @@
 import { once } from "node:events";
 import type { Socket } from "node:net";
 import { parseArgs } from "node:util";
+import type { HttpListener } from "@sordini/http";
+import type { ReadinessReport } from "@sordini/http/other-brokers";
 import { supports } from "@sordini/platform";
-import { overridesOf } from "./config/overrides.ts";
-import type { Property } from "./config/properties.ts";
-import type { HttpListener } from "./http/http-listener.ts";
-import type { ReadinessReport } from "./http/other-brokers.ts";
+import { overridesOf } from "@sordini/server-config/overrides";
+import type { Property } from "@sordini/server-config/properties";
 import { runServer, runSupervised } from "./run-server.ts";
 import { requestStop } from "./stop-signals.ts";
 

@@ -1,5 +1,9 @@
 import { type Failure, failure, isFailure, type LogSink } from "@sordini/base";
 import { ThreadedInspector } from "@sordini/compression";
+import { systemCrc32c } from "@sordini/compression/crc";
+import { descriptorPortions } from "@sordini/node-ports/descriptors";
+import { NodeFiles } from "@sordini/node-ports/files";
+import { systemRng } from "@sordini/node-ports/random";
 import {
   findKafkaLogs,
   type LogConfig,
@@ -9,10 +13,6 @@ import {
   kafkaLogsMessage,
 } from "@sordini/storage";
 import { systemClock, systemTimers } from "@sordini/platform/system";
-import { NodeFiles } from "./files-node.ts";
-import { systemCrc32c } from "@sordini/compression/crc";
-import { descriptorPortions } from "./ports/descriptors.ts";
-import { systemRng } from "./ports/random.ts";
 
 /** These values are never used because offline tools do not append. */
 const config: LogConfig = {

@@ -1,28 +1,28 @@
 import { setImmediate, setTimeout } from "node:timers/promises";
 import { assert, type LogSink } from "@sordini/base";
 import { shutdownMsMax } from "@sordini/broker";
-import { refuseAbandonedBrokers } from "./abandoned-brokers.ts";
-import { cacheLoadedCode } from "./compile-cache.ts";
-import { processConfigsOf } from "./config/additional-brokers.ts";
-import { isInContainer } from "./config/container.ts";
-import type { Notice } from "./config/notices.ts";
-import { type ConfigSources, type RawSettings, readSettings } from "./config/read.ts";
-import type { ServerConfig } from "./config/server-config.ts";
-import { ConfigWarnings } from "./config-warnings.ts";
-import { scheduleCompileCacheFlush } from "./flush-compile-cache.ts";
+import type { HttpListener } from "@sordini/http";
+import { loadKeepingStrictness } from "@sordini/listeners/required-security";
+import { cacheLoadedCode } from "@sordini/node-ports/compile-cache";
+import { scheduleCompileCacheFlush } from "@sordini/node-ports/flush-compile-cache";
+import { LineOutput } from "@sordini/node-ports/line-output";
+import { createLog, type ServerLog } from "@sordini/node-ports/log";
+import { collectWithinLimit, divideMemoryLimit } from "@sordini/node-ports/memory-limit";
+import type { ServerConfig } from "@sordini/server-config";
+import { refuseAbandonedBrokers } from "@sordini/server-config/abandoned-brokers";
+import { processConfigsOf } from "@sordini/server-config/additional-brokers";
+import { ConfigWarnings } from "@sordini/server-config/config-warnings";
+import { isInContainer } from "@sordini/server-config/container";
+import type { Notice } from "@sordini/server-config/notices";
+import { isOperatorError } from "@sordini/server-config/operator-error";
+import { type ConfigSources, type RawSettings, readSettings } from "@sordini/server-config/read";
+import { ServerError } from "@sordini/server-config/server-error";
+import { sordiniVersion } from "@sordini/server-config/version";
 import { startHeartbeatFile } from "./heartbeat-file.ts";
-import type { HttpListener } from "./http/http-listener.ts";
-import { collectWithinLimit, divideMemoryLimit } from "./memory-limit.ts";
 import { tuneProcess } from "./node-flags.ts";
-import { isOperatorError } from "./operator-error.ts";
-import { loadKeepingStrictness } from "./peers/required-security.ts";
-import { LineOutput } from "./ports/line-output.ts";
-import { createLog, type ServerLog } from "./ports/log.ts";
 import { type RunningServer, startServer } from "./server.ts";
-import { ServerError } from "./server-error.ts";
 import { listenForStop, whenStopped } from "./stop-signals.ts";
 import type { SupervisorOptions } from "./supervisor/supervisor.ts";
-import { sordiniVersion } from "./version.ts";
 
 /** The delay between two attempts to restart. */
 const restartRetryMs = 5_000;
@@ -135,7 +135,7 @@ async function runNode(
 /** A node without an HTTP listener does not load its code. Throws ServerError. */
 async function openHttpListener(config: ServerConfig, log: LogSink): Promise<HttpListener | null> {
   if (config.http === null) return null;
-  const { HttpListener } = await import("./http/http-listener.ts");
+  const { HttpListener } = await import("@sordini/http");
   return HttpListener.open({ config, http: config.http, log });
 }
 

@@ -1,9 +1,9 @@
 import { basename, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { listProcesses, readProcessFile, readProcessLink } from "@sordini/platform";
-import { overridesOf } from "./config/overrides.ts";
-import type { ConfigSources } from "./config/read.ts";
-import { ServerError } from "./server-error.ts";
+import { overridesOf } from "@sordini/server-config/overrides";
+import type { ConfigSources } from "@sordini/server-config/read";
+import { ServerError } from "@sordini/server-config/server-error";
 
 // A start script can give a server variables and arguments that a container's health check does
 // not inherit. This module reads them from /proc, which needs no writable directory.

@@ -3,6 +3,16 @@ import { assert, type Uuid } from "@sordini/base";
 import { NodeQuarantine } from "@sordini/broker";
 import { EventLog } from "@sordini/model";
 import type { Endpoint } from "@sordini/broker";
+import type { ServedNode } from "@sordini/http/served-node";
+import { createListenerContext } from "@sordini/listeners/listener-context";
+import { ListenerTls } from "@sordini/listeners/listener-tls";
+import { type OpenNodeSecurity, openNodeSecurity } from "@sordini/listeners/node-security";
+import { checkRequiredSecurity, requiredSecurityOf } from "@sordini/listeners/required-security";
+import { warnAboutOpenPeers } from "@sordini/listeners/security-warnings";
+import { NodeFiles } from "@sordini/node-ports/files";
+import type { ServerLog } from "@sordini/node-ports/log";
+import { systemRng } from "@sordini/node-ports/random";
+import { spareDescriptors } from "@sordini/node-ports/spare-descriptors";
 import {
   adviceFor,
   FileError,
@@ -12,27 +22,17 @@ import {
   releaseReserveIfFull,
 } from "@sordini/storage";
 import { systemClock, systemTimers } from "@sordini/platform/system";
-import { type OpenAuditLog, openAuditLog } from "./audit/open-audit-log.ts";
+import type { ServerConfig } from "@sordini/server-config";
+import { ConfigWarnings } from "@sordini/server-config/config-warnings";
+import { lockNodeDirectories, type NodeDirectories } from "@sordini/server-config/node-directories";
+import { ServerError } from "@sordini/server-config/server-error";
+import { type OpenAuditLog, openAuditLog } from "@sordini/telemetry/audit-log";
+import type { NodeMetrics, NodeMetricsOptions } from "@sordini/telemetry/metrics";
 import { BrokerNode } from "./broker-node.ts";
 import { findClusterId } from "./cluster-identity.ts";
-import type { ServerConfig } from "./config/server-config.ts";
-import { ConfigWarnings } from "./config-warnings.ts";
-import { createListenerContext } from "./connections/listener-context.ts";
-import { ListenerTls } from "./connections/listener-tls.ts";
 import { ControllerNode } from "./controller-node.ts";
 import { discoverControllers } from "./discover-controllers.ts";
-import { NodeFiles } from "./files-node.ts";
-import type { ServedNode } from "./http/served-node.ts";
-import type { NodeMetrics, NodeMetricsOptions } from "./metrics/index.ts";
-import { lockNodeDirectories, type NodeDirectories } from "./node-directories.ts";
-import { type OpenNodeSecurity, openNodeSecurity } from "./peers/node-security.ts";
-import { checkRequiredSecurity, requiredSecurityOf } from "./peers/required-security.ts";
-import { warnAboutOpenPeers } from "./peers/security-warnings.ts";
-import type { ServerLog } from "./ports/log.ts";
-import { systemRng } from "./ports/random.ts";
-import { spareDescriptors } from "./ports/spare-descriptors.ts";
 import { makePrivate } from "./private-directories.ts";
-import { ServerError } from "./server-error.ts";
 import { checkStoredFormats } from "./stored-cluster.ts";
 
 export interface RunningServer {
@@ -188,7 +188,7 @@ async function startRoles(
 /** A node without an HTTP listener loads no code for metrics, and measures nothing. */
 async function loadMetrics(options: NodeMetricsOptions): Promise<NodeMetrics | null> {
   if (options.config.http === null) return null;
-  const { NodeMetrics } = await import("./metrics/index.ts");
+  const { NodeMetrics } = await import("@sordini/telemetry/metrics");
   return new NodeMetrics(options);
 }
 

@@ -1,11 +1,11 @@
 import { resolve } from "node:path";
 import { type ControllerAddress, isFailure, type Uuid } from "@sordini/base";
-import { readMetaProperties } from "@sordini/storage";
-import type { ServerConfig } from "./config/server-config.ts";
-import { NodeFiles } from "./files-node.ts";
-import { metadataDirectoryOf } from "./node-directories.ts";
 import { systemCrc32c } from "@sordini/compression/crc";
-import { ServerError } from "./server-error.ts";
+import { NodeFiles } from "@sordini/node-ports/files";
+import type { ServerConfig } from "@sordini/server-config";
+import { metadataDirectoryOf } from "@sordini/server-config/node-directories";
+import { ServerError } from "@sordini/server-config/server-error";
+import { readMetaProperties } from "@sordini/storage";
 
 /**
  * Returns the cluster id stored in the node's directories, or null if the node is new. It only

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { devNull, tmpdir } from "node:os";
 import { join } from "node:path";
 import type { LogSink } from "@sordini/base";
+import { processConfigsOf } from "@sordini/server-config/additional-brokers";
+import { loadResolvingHosts, readSettings } from "@sordini/server-config/read";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { processConfigsOf } from "../src/config/additional-brokers.ts";
-import { loadResolvingHosts, readSettings } from "../src/config/read.ts";
 import { brokerProcesses } from "../src/supervisor/broker-processes.ts";
 
 let directory = "";

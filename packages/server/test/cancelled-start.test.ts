@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { identify } from "@sordini/peers";
 import { withForwardSlashes } from "@sordini/platform";
+import { loadConfig } from "@sordini/server-config/load";
+import { parseProperties } from "@sordini/server-config/properties";
 import { freePorts } from "@sordini/testing";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { loadConfig } from "../src/config/load.ts";
-import { parseProperties } from "../src/config/properties.ts";
 import { startServer } from "../src/server.ts";
 
 test("a start that is cancelled still writes the pending counts of the audit log", async () => {

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { withForwardSlashes } from "@sordini/platform";
+import { readBootstrap } from "@sordini/server-config/bootstrap-file";
+import { readConfig } from "@sordini/server-config/read";
 import { expect, onTestFinished, test } from "vitest";
-import { readBootstrap } from "../src/config/bootstrap-file.ts";
-import { readConfig } from "../src/config/read.ts";
 import { formatStorage } from "../src/format.ts";
 
 test.each(["data/__cluster_metadata-0", "metadata"])(

@@ -2,18 +2,18 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isFailure, Prng } from "@sordini/base";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { DirectoryRaftFiles, openRaftStore } from "@sordini/controller";
+import { Acceptor } from "@sordini/listeners/acceptor";
+import { ConnectionQuota } from "@sordini/listeners/connection-quota";
+import { admittingAll } from "@sordini/listeners/test-admissions";
+import { NodeFiles } from "@sordini/node-ports/files";
+import { StoreDirectory } from "@sordini/node-ports/raft-store";
 import { GrpcServer, Health, nodeHandlers, type NodeIdentity } from "@sordini/peers";
 import { withForwardSlashes } from "@sordini/platform";
 import { healthService, nodeService } from "@sordini/peers/rpc";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { ConnectionQuota } from "../src/connections/connection-quota.ts";
-import { Acceptor } from "../src/connections/acceptor.ts";
-import { NodeFiles } from "../src/files-node.ts";
 import { checkServerHealth } from "../src/health.ts";
-import { StoreDirectory } from "../src/store/store-directory.ts";
-import { systemCrc32c } from "@sordini/compression/crc";
-import { admittingAll } from "./connections/admissions.ts";
 
 // The health check locates the server from its settings alone.
 

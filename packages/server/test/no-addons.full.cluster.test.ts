@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { Client, string } from "@sordini/client";
+import { portableFileName } from "@sordini/node-ports/portable-store";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterEach, expect, test, vi } from "vitest";
-import { portableFileName } from "../src/store/portable-store.ts";
 
 afterEach(() => {
   vi.unstubAllEnvs();

@@ -1,9 +1,9 @@
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { NodeFiles } from "@sordini/node-ports/files";
 import { supports } from "@sordini/platform";
 import { beforeEach, describe, expect, test, vi } from "vitest";
-import { NodeFiles } from "../src/files-node.ts";
 import { makePrivate } from "../src/private-directories.ts";
 
 const partition = "WW5Yn0CuTfGkTVYnAAAAAA-0";

@@ -1,6 +1,6 @@
+import { ServerError } from "@sordini/server-config/server-error";
 import { expect, test } from "vitest";
 import { runWithRestarts, type ServerEnd } from "../src/run-server.ts";
-import { ServerError } from "../src/server-error.ts";
 
 const silent = (): void => undefined;
 const log = { debug: silent, info: silent, warn: silent, error: silent };

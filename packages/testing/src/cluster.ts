@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type DirectoryLock, lockDirectory } from "@sordini/server/directory-lock";
+import { type DirectoryLock, lockDirectory } from "@sordini/node-ports/directory-lock";
 import { type ClientSettings, plaintextSettings } from "./client-settings.ts";
 import { ExitCleanup } from "./exit-cleanup.ts";
 import { FaultInjector } from "./faults/fault-injector.ts";

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { formatProperties } from "@sordini/server/properties";
+import { formatProperties } from "@sordini/server-config/properties";
 import type { ExitCleanup } from "./exit-cleanup.ts";
 import type { FaultInjector } from "./faults/fault-injector.ts";
 import { chooseLayouts, listenersText, type NodeLayout } from "./layout.ts";

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { openObjectStore } from "@sordini/server/object-store";
+import { openObjectStore } from "@sordini/node-ports/object-store";
 import { expectListed, objectStoreContract } from "@sordini/storage-testing";
 import { hasSeaweed, Seaweed, seaweedCredentials } from "@sordini/toolkit/seaweedfs";
 import { afterAll, beforeEach, describe, expect, test, vi } from "vitest";

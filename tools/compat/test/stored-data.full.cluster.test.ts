@@ -7,7 +7,7 @@ import { PassThrough } from "node:stream";
 import { pathToFileURL } from "node:url";
 import { type Client, string } from "@sordini/client";
 import { ExactConnection } from "@sordini/client/internal";
-import { sordiniVersion } from "@sordini/server/version";
+import { sordiniVersion } from "@sordini/server-config/version";
 import type { Cluster } from "@sordini/testing";
 import { apis } from "@sordini/wire";
 import { processContext, run } from "sordini";

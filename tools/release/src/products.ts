@@ -39,7 +39,7 @@ export const sordini: Product = {
     "packages/server/bin/needs-type-stripping.js": "",
     // The launchers set up the compile cache instead.
     "packages/server/bin/enable-compile-cache.js": "",
-    "packages/server/src/compile-cache.ts":
+    "packages/node-ports/src/process/compile-cache.ts":
       'export { cacheLoadedCode, cacheExecutedCode } from "./code-cache.js";',
   },
   entryFields: {

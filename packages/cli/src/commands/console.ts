@@ -1,5 +1,5 @@
+import type { LocalConsole, LocalConsoleOptions } from "@sordini/http/local-console";
 import type { Command } from "commander";
-import type { LocalConsole, LocalConsoleOptions } from "@sordini/server/local-console";
 import { wholeNumber } from "../arguments/parsers.ts";
 import { clusterCommand } from "../command.ts";
 import { resolveConnection } from "../connection/resolve.ts";
@@ -54,7 +54,7 @@ function serve(context: Context, options: LocalConsoleOptions): Promise<void> {
 }
 
 async function listen(options: LocalConsoleOptions): Promise<LocalConsole> {
-  const { serveLocalConsole } = await import("@sordini/server/local-console");
+  const { serveLocalConsole } = await import("@sordini/http/local-console");
   try {
     return await serveLocalConsole(options);
   } catch (error) {

@@ -142,7 +142,7 @@ async function objectStoreFor({ data, objectStore }: Options): Promise<boolean |
   if (typeof objectStore !== "string") {
     return (data !== undefined && objectStoreIn(data)) || objectStore === true;
   }
-  const { openObjectStore } = await import("@sordini/server/object-store");
+  const { openObjectStore } = await import("@sordini/node-ports/object-store");
   const { callOptionsFor } = await import("@sordini/object-storage");
   try {
     await openObjectStore(objectStore).list("", { ...callOptionsFor(), isShallow: true });

@@ -76,7 +76,7 @@ interface Contents {
 async function readBatches(file: string): Promise<Contents> {
   const [{ dumpLogFile }, { NodeFiles }, { systemCrc32c }, { stat }] = await Promise.all([
     import("@sordini/storage/log-dump"),
-    import("@sordini/server"),
+    import("@sordini/node-ports/files"),
     import("@sordini/compression/crc"),
     import("node:fs/promises"),
   ]);

@@ -1,4 +1,4 @@
-import { overridesOf } from "@sordini/server/overrides";
+import { overridesOf } from "@sordini/server-config/overrides";
 import type { Command } from "commander";
 import { collected, wholeNumber } from "../arguments/parsers.ts";
 import { becomeServer } from "../become-server.ts";

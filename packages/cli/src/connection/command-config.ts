@@ -3,7 +3,7 @@ import { InvalidArgumentError } from "commander";
 import type { TlsOptions } from "@sordini/security";
 import { JaasSyntaxError, parseJaasEntries } from "@sordini/security/jaas";
 import { readKeyMaterial, TlsConfigError, type SecuritySettings } from "@sordini/security/tls";
-import { PropertiesError, readProperties } from "@sordini/server/properties";
+import { PropertiesError, readProperties } from "@sordini/server-config/properties";
 import { kafkaAddresses, oneOf } from "../arguments/parsers.ts";
 import { UserError } from "../errors.ts";
 import { mechanisms } from "./options.ts";

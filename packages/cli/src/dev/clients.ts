@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { cli, cliFlags, shellQuote } from "@sordini/base/commands";
 import { setVariableLine } from "@sordini/platform";
 import { writeFileAtomically } from "@sordini/security/atomic-file";
-import { formatProperties } from "@sordini/server/properties";
+import { formatProperties } from "@sordini/server-config/properties";
 import type { Cluster } from "@sordini/testing";
 
 /** Returns the lines that explain how to open the console and the schema registry. */

@@ -1,14 +1,14 @@
 import * as s3 from "@aws-sdk/client-s3";
 import { abortable } from "@sordini/base";
 import { type Destination, ExportError, type StagedFile, type Upload } from "@sordini/export";
+import type { S3Location } from "@sordini/node-ports/object-store/location";
+import { S3Driver } from "@sordini/node-ports/object-store/s3";
 import {
   callOptionsFor,
   listAll,
   type ObjectStore,
   ObjectStoreError,
 } from "@sordini/object-storage";
-import type { S3Location } from "@sordini/server/object-store/location";
-import { S3Driver } from "@sordini/server/object-store/s3";
 
 /** All parts but the last have exactly this size, because Cloudflare R2 requires equal parts. */
 const partBytes = 8 * 1024 ** 2;

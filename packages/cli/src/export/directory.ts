@@ -3,8 +3,8 @@ import fs from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { abortable } from "@sordini/base";
 import { type Destination, ExportError, type StagedFile, type Upload } from "@sordini/export";
+import { syncDirectory, unless, writeAll } from "@sordini/node-ports/object-store/files";
 import { retryWhileBusy } from "@sordini/platform";
-import { syncDirectory, unless, writeAll } from "@sordini/server/object-store/files";
 
 /** The errors of a disk or a mount that may recover. All others need an operator. */
 const transientCodes = ["EIO", "ENOSPC", "EDQUOT", "ESTALE", "ETIMEDOUT", "EMFILE", "EAGAIN"];

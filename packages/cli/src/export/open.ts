@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import type { Destination } from "@sordini/export";
+import { parseStoreUrl } from "@sordini/node-ports/object-store/location";
 import { ObjectStoreError } from "@sordini/object-storage";
-import { parseStoreUrl } from "@sordini/server/object-store/location";
 import { UserError } from "../errors.ts";
 import { DirectoryDestination } from "./directory.ts";
 

@@ -1,4 +1,4 @@
-import { PropertiesError, readProperties } from "@sordini/server/properties";
+import { PropertiesError, readProperties } from "@sordini/server-config/properties";
 import type { Context } from "../context.ts";
 import { UsageError } from "./flags.ts";
 import { printLines } from "./tool.ts";

@@ -1,4 +1,4 @@
-import { sordiniVersion } from "@sordini/server/version";
+import { sordiniVersion } from "@sordini/server-config/version";
 import type { Context, Terminal } from "../context.ts";
 import { Exit, exitCodes } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";

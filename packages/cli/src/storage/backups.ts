@@ -62,7 +62,7 @@ export async function withStore<T>(
     code: typeof restore,
   ) => Promise<T>,
 ): Promise<T> {
-  const { openObjectStore } = await import("@sordini/server/object-store");
+  const { openObjectStore } = await import("@sordini/node-ports/object-store");
   const { systemCrc32c: crc32c } = await import("@sordini/compression/crc");
   const { ObjectStoreError } = await import("@sordini/object-storage");
   const code = await import("@sordini/object-storage/restore");

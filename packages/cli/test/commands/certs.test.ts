@@ -10,7 +10,8 @@ import {
 import { join } from "node:path";
 import { supports, withForwardSlashes } from "@sordini/platform";
 import { createCa, issueClientCertificate } from "@sordini/security/certificates";
-import { loadConfig, parseProperties } from "@sordini/server";
+import { loadConfig } from "@sordini/server-config/load";
+import { parseProperties } from "@sordini/server-config/properties";
 import { describe, expect, test } from "vitest";
 import { runIn } from "../support/console.ts";
 import { temporaryDirectory } from "../support/temporary.ts";

@@ -1,5 +1,5 @@
+import { openObjectStore } from "@sordini/node-ports/object-store";
 import { callOptionsFor, listAll } from "@sordini/object-storage";
-import { openObjectStore } from "@sordini/server/object-store";
 import { objectStoreContract } from "@sordini/storage-testing";
 import { beforeEach, describe, expect, test } from "vitest";
 import { openDestination } from "../../src/export/open.ts";

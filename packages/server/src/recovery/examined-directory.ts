@@ -2,12 +2,18 @@ import { cp, mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { isFailure } from "@sordini/base";
+import { systemCrc32c } from "@sordini/compression/crc";
 import {
   compareLast,
   DirectoryRaftFiles,
   type SalvagedState,
   salvageState,
 } from "@sordini/controller";
+import { withFileErrors } from "@sordini/node-ports/file-errors";
+import { NodeFiles } from "@sordini/node-ports/files";
+import { StoreDirectory } from "@sordini/node-ports/raft-store";
+import { brokerOfDirectory } from "@sordini/server-config/additional-brokers";
+import { ServerError } from "@sordini/server-config/server-error";
 import {
   adviceFor,
   FileError,
@@ -17,12 +23,6 @@ import {
   parseLogDirectoryName,
   readMetaProperties,
 } from "@sordini/storage";
-import { brokerOfDirectory } from "../config/additional-brokers.ts";
-import { NodeFiles } from "../files-node.ts";
-import { withFileErrors } from "../ports/file-errors.ts";
-import { StoreDirectory } from "../store/store-directory.ts";
-import { systemCrc32c } from "@sordini/compression/crc";
-import { ServerError } from "../server-error.ts";
 import { type FoundBroker, type FoundLog, findLogs } from "./found-logs.ts";
 import { isRaftFile, checkNoUnfinishedRecovery } from "./moves.ts";
 

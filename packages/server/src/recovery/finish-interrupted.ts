@@ -1,7 +1,7 @@
+import { ServerError } from "@sordini/server-config/server-error";
 import { FileError, type FileLock } from "@sordini/storage";
 import { lockOrThrowInUse } from "./examined-directory.ts";
 import { finishMoves, type RecoveryMoves } from "./moves.ts";
-import { ServerError } from "../server-error.ts";
 
 /**
  * Finishes an interrupted recovery. Returns false, and discards the recovery, if it had not been

@@ -1,8 +1,8 @@
 import type { NodeId, TopicId } from "@sordini/base";
 import type { ReadMetadata } from "@sordini/controller";
 import { partitionOf } from "@sordini/metadata";
+import { NodeFiles } from "@sordini/node-ports/files";
 import { type LogId, parseLogDirectoryName } from "@sordini/storage";
-import { NodeFiles } from "../files-node.ts";
 
 /** A broker whose log directory was given to the recovery. */
 export interface FoundBroker {

@@ -1,10 +1,10 @@
 import fs from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { cli } from "@sordini/base/commands";
+import { withFileErrors } from "@sordini/node-ports/file-errors";
+import { NodeFiles } from "@sordini/node-ports/files";
+import { ServerError } from "@sordini/server-config/server-error";
 import { replaceFile } from "@sordini/storage";
-import { NodeFiles } from "../files-node.ts";
-import { withFileErrors } from "../ports/file-errors.ts";
-import { ServerError } from "../server-error.ts";
 
 // This module moves the files of a quorum recovery in a crash-safe way. A moves file in each
 // directory describes the moves. The moves file in the chosen directory is written last and removed

@@ -7,15 +7,15 @@ import {
   type ReadMetadata,
   rebuildPartition,
 } from "@sordini/controller";
+import { NodeFiles } from "@sordini/node-ports/files";
+import { ServerError } from "@sordini/server-config/server-error";
 import {
   type DirectoryEntry,
   isJournalFileName,
   type LogDirectory,
   parseLogDirectoryName,
 } from "@sordini/storage";
-import { NodeFiles } from "../files-node.ts";
 import { openLogsOffline } from "../offline-logs.ts";
-import { ServerError } from "../server-error.ts";
 import type { ExaminedDirectory } from "./examined-directory.ts";
 import { type LostTopic, lostTopicsOf } from "./found-logs.ts";
 

@@ -1,5 +1,6 @@
 import { basename, join } from "node:path";
 import { type LogSink, MalformedError, type NodeId, type TopicId } from "@sordini/base";
+import { systemCrc32c } from "@sordini/compression/crc";
 import {
   compareLast,
   DirectoryRaftFiles,
@@ -10,12 +11,11 @@ import {
   writeRecovered,
 } from "@sordini/controller";
 import { checkTopicName, NewerRecordError, topicByName } from "@sordini/metadata";
+import { NodeFiles } from "@sordini/node-ports/files";
+import { StoreDirectory } from "@sordini/node-ports/raft-store";
+import { systemRng } from "@sordini/node-ports/random";
+import { ServerError } from "@sordini/server-config/server-error";
 import { FileError, KeyValueStoreError } from "@sordini/storage";
-import { NodeFiles } from "../files-node.ts";
-import { StoreDirectory } from "../store/store-directory.ts";
-import { systemCrc32c } from "@sordini/compression/crc";
-import { systemRng } from "../ports/random.ts";
-import { ServerError } from "../server-error.ts";
 import type { ExaminedDirectory } from "./examined-directory.ts";
 import { type LostTopic, lostTopicsOf } from "./found-logs.ts";
 import { beginMoves } from "./moves.ts";

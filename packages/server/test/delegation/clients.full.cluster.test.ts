@@ -1,10 +1,10 @@
 import { assert, formatEndpoint } from "@sordini/base";
 import { Client } from "@sordini/client";
+import { delegationTokenOf } from "@sordini/http/token";
+import { expectTransaction } from "@sordini/listeners/test-cluster";
 import * as rpc from "@sordini/peers/rpc";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { delegationTokenOf } from "../../src/delegation/token.ts";
-import { expectTransaction } from "../peers/test-cluster.ts";
-import { InProcessCluster, statusOfStream, withAcls } from "./support.ts";
+import { InProcessCluster, statusOfStream, withAcls } from "../in-process-cluster.ts";
 
 const asAdmin = { principal: "User:admin", address: "192.0.2.9:1", listener: "HTTP", clientId: "" };
 const { relay } = rpc.relayService;

@@ -1,14 +1,14 @@
-import * as rpc from "@sordini/peers/rpc";
-import { expect, onTestFinished, test } from "vitest";
-import { delegationTokenOf } from "../../src/delegation/token.ts";
+import { delegationTokenOf } from "@sordini/http/token";
 import {
   ca,
   expectTransaction,
   nodeCertificate,
   protocols,
   storesIn,
-} from "../peers/test-cluster.ts";
-import { InProcessCluster, statusOfStream, withAcls } from "./support.ts";
+} from "@sordini/listeners/test-cluster";
+import * as rpc from "@sordini/peers/rpc";
+import { expect, onTestFinished, test } from "vitest";
+import { InProcessCluster, statusOfStream, withAcls } from "../in-process-cluster.ts";
 
 const scram = 'org.apache.kafka.common.security.scram.ScramLoginModule required username="node"';
 const login = { "sasl.jaas.config": `${scram} password="secret";` };

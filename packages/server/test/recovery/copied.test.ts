@@ -1,13 +1,13 @@
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { emptyImage } from "@sordini/metadata";
 import { DirectoryRaftFiles, recoveredRecords, writeRecovered } from "@sordini/controller";
+import { NodeFiles } from "@sordini/node-ports/files";
+import { StoreDirectory } from "@sordini/node-ports/raft-store";
+import { systemRng } from "@sordini/node-ports/random";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { NodeFiles } from "../../src/files-node.ts";
-import { StoreDirectory } from "../../src/store/store-directory.ts";
-import { systemCrc32c } from "@sordini/compression/crc";
-import { systemRng } from "../../src/ports/random.ts";
 import { examineDirectories } from "../../src/recovery/examined-directory.ts";
 import {
   beginMoves,

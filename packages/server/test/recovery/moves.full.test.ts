@@ -2,8 +2,8 @@ import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { assert } from "@sordini/base";
+import { NodeFiles } from "@sordini/node-ports/files";
 import { afterEach, expect, test, vi } from "vitest";
-import { NodeFiles } from "../../src/files-node.ts";
 import {
   beginMoves,
   findInterrupted,

@@ -3,16 +3,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type LogSink, utf8Encode } from "@sordini/base";
 import { logConfigOf } from "@sordini/broker";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { DirectoryRaftFiles, recoveredRecords, writeRecovered } from "@sordini/controller";
 import { emptyImage, partitionOf, replayAll, topicConfig } from "@sordini/metadata";
+import { NodeFiles } from "@sordini/node-ports/files";
+import { StoreDirectory } from "@sordini/node-ports/raft-store";
+import { systemRng } from "@sordini/node-ports/random";
 import { BatchBuilder, stampBatch } from "@sordini/records";
+import { ServerError } from "@sordini/server-config/server-error";
 import { type LogDirectory, type PartitionLog, repairDirectoryName } from "@sordini/storage";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { NodeFiles } from "../../src/files-node.ts";
-import { StoreDirectory } from "../../src/store/store-directory.ts";
 import { openLogsOffline } from "../../src/offline-logs.ts";
-import { systemCrc32c } from "@sordini/compression/crc";
-import { systemRng } from "../../src/ports/random.ts";
 import {
   type ExaminedDirectory,
   examineDirectories,
@@ -20,7 +21,6 @@ import {
 } from "../../src/recovery/examined-directory.ts";
 import { rebuildTopics } from "../../src/recovery/rebuild-topics.ts";
 import { executeRecovery, planRecovery } from "../../src/recovery/recover-quorum.ts";
-import { ServerError } from "../../src/server-error.ts";
 
 // These tests cover the validation of a recovery's input and the cleanup of abandoned recoveries.
 

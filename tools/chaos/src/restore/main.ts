@@ -1,10 +1,10 @@
 // `npm run task chaos:restore`: backs up a cluster under kills, deletes its disks and restores it.
 
 import assert from "node:assert/strict";
+import { systemCrc32c as crc32c } from "@sordini/compression/crc";
+import { openObjectStore } from "@sordini/node-ports/object-store";
 import { callOptionsFor, getManifest, partitionPrefixOf } from "@sordini/object-storage";
 import { chooseBackup, type SourcePorts } from "@sordini/object-storage/restore";
-import { systemCrc32c as crc32c } from "@sordini/compression/crc";
-import { openObjectStore } from "@sordini/server/object-store";
 import { startCluster } from "@sordini/testing";
 import { javaCommand } from "@sordini/toolkit/java";
 import { type Seaweed, startSeaweedForCommand } from "@sordini/toolkit/seaweedfs";

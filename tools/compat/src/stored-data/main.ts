@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import { join } from "node:path";
-import { sordiniVersion } from "@sordini/server/version";
+import { sordiniVersion } from "@sordini/server-config/version";
 import { until } from "@sordini/toolkit/until";
 import * as contents from "./contents.ts";
 import { connect, fixturesDirectory, moveClockTo, startNode, writtenAtMs } from "./fixture.ts";

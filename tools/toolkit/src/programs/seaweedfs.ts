@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { openObjectStore } from "@sordini/server/object-store";
+import { openObjectStore } from "@sordini/node-ports/object-store";
 import { freePorts } from "@sordini/testing";
 
 /** The environment that clients of the server need, including the process that starts it. */

@@ -1,6 +1,6 @@
 import type { Admin, Client, StoredPartition } from "@sordini/client";
+import { openObjectStore } from "@sordini/node-ports/object-store";
 import { callOptionsFor, listAll } from "@sordini/object-storage";
-import { openObjectStore } from "@sordini/server/object-store";
 import { until } from "@sordini/toolkit/until";
 import { LiveMemory } from "../../measuring/probes.ts";
 import { memoryMbOf } from "../../measuring/processes.ts";

@@ -1,13 +1,10 @@
 import { readFileSync } from "node:fs";
 import { checkConfig, type ConfigResourceType } from "@sordini/configs";
-import {
-  ConfigError,
-  loadConfig,
-  parseProperties,
-  readConfig,
-  ServerError,
-  startServer,
-} from "@sordini/server";
+import { startServer } from "@sordini/server";
+import { ConfigError, loadConfig } from "@sordini/server-config/load";
+import { parseProperties } from "@sordini/server-config/properties";
+import { readConfig } from "@sordini/server-config/read";
+import { ServerError } from "@sordini/server-config/server-error";
 import { fileDifferences, valueDifferences } from "./differences.ts";
 import type { SettingsFile } from "./files.ts";
 import { readVerdicts } from "./kafka.ts";

@@ -1,0 +1,31 @@
+import { join } from "node:path";
+import { createCluster } from "@sordini/testing";
+import { expect, test } from "vitest";
+
+/** Logs the URL of each module that a node loads. */
+const tracingHook = `
+  import { registerHooks } from "node:module";
+  registerHooks({ load: (url, context, next) => (console.error(url), next(url, context)) });
+`;
+const httpModules = ["/hono/", "/@hono/", "/@prometheus-io/", "/src/http/", "/src/metrics/"];
+
+test.each([
+  [false, []],
+  [true, httpModules],
+])("a node loads HTTP and metrics code only for a listener (%s)", async (http, expected) => {
+  const lines: string[] = [];
+  const hook = `data:text/javascript,${encodeURIComponent(tracingHook)}`;
+  await using cluster = await createCluster({
+    brokers: 1,
+    http,
+    launcher: ["env", `NODE_OPTIONS=--import=${hook}`],
+    onLogLine: (_, line) => void lines.push(line),
+  });
+  await cluster.node(1).start({ program: join(import.meta.dirname, "../bin/server.js") });
+  await cluster.node(1).stop();
+  const isLoaded = (path: string) => lines.some((line) => line.includes(path));
+  expect(isLoaded("/server/src/broker-node.ts")).toBe(true);
+  expect(httpModules.filter(isLoaded)).toEqual(expected);
+  // Only the first request to the console or the registry loads the SDK.
+  expect(["/packages/client/", "/delegation/user-clients.ts"].filter(isLoaded)).toEqual([]);
+});
