@@ -16,7 +16,7 @@ export type {
   SubjectOptions,
   SubjectVersion,
 } from "@sordini/model/schemas";
-export * from "./client.ts";
+export * from "./api/client.ts";
 export {
   AuthenticationError,
   ConnectionError,
@@ -31,11 +31,11 @@ export {
   TransactionAbortedError,
   TransactionOutcomeUnknownError,
 } from "./errors.ts";
-export { isFatal } from "./fatal-errors.ts";
+export { isFatal } from "./retries/fatal-errors.ts";
 export { partitionOfKey } from "./producer/partitioner.ts";
 export { planRedrive, redrive } from "./redrive/redrive.ts";
 export { deadLetterOf } from "./run/dead-letters.ts";
-export { bytes, json, string } from "./serializers.ts";
+export { bytes, json, string } from "./serdes/serializers.ts";
 export type { StandardSchema } from "./types/standard-schema.ts";
 export type * from "./types/acl-admin.ts";
 export type * from "./types/admin.ts";

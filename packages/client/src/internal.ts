@@ -2,21 +2,21 @@
 // runtimes. It is not part of the public API and may change in any version.
 
 export type { Address } from "./runtime/address.ts";
-export { ClusterClient } from "./cluster-client.ts";
+export { ClusterClient } from "./api/cluster-client.ts";
 export { Starts } from "./group/starts.ts";
 export type { Runtime } from "./runtime/runtime.ts";
 export type { Socket, SocketHandlers, Sockets } from "./runtime/sockets.ts";
 export { BrokerConnection } from "./connection/broker-connection.ts";
 export { systemRuntime } from "./runtime/system-runtime.ts";
-export { loadAdmin } from "./lazy-admin.ts";
+export { loadAdmin } from "./admin/lazy-admin.ts";
 export { loadQueueWorker } from "./queue/job-queue.ts";
 export { ExactConnection, type ExactConnectionOptions } from "./connection/exact-connection.ts";
 export { restoreTargetOf } from "./admin/restore-target.ts";
 export * from "./admin/mirror-calls.ts";
-export { fatalErrors } from "./fatal-errors.ts";
+export { fatalErrors } from "./retries/fatal-errors.ts";
 export { destinationOf, originalOf } from "./redrive/origin.ts";
 export { Copies } from "./redrive/copies.ts";
 export { countsByRecipient, findIdleGroups } from "./redrive/recipients.ts";
-export { onlyJob, parseJobHandle } from "./job-names.ts";
+export { onlyJob, parseJobHandle } from "./admin/job-names.ts";
 export { deadJobOf } from "./redrive/dead-jobs.ts";
 export { unlessDenied } from "./errors.ts";

@@ -1,7 +1,7 @@
 import { systemTimers } from "@sordini/platform/system";
 import { expect, test } from "vitest";
 import { RoundRobin } from "../src/consumer/round-robin.ts";
-import { Notifier } from "../src/notifier.ts";
+import { Notifier } from "../src/retries/notifier.ts";
 import { Dispatcher } from "../src/run/dispatcher.ts";
 import { TimeSlice } from "../src/runtime/time-slice.ts";
 

@@ -1,6 +1,6 @@
 import type { Rng, Timers } from "@sordini/base";
 import { describe, expect, test } from "vitest";
-import { ClusterClient } from "../src/cluster-client.ts";
+import { ClusterClient } from "../src/api/cluster-client.ts";
 import { type ClientApi, SordiniError } from "../src/index.ts";
 import type { Runtime } from "../src/runtime/runtime.ts";
 import { systemRuntime } from "../src/runtime/system-runtime.ts";

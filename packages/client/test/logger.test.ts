@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { guardedLogger } from "../src/logger.ts";
+import { guardedLogger } from "../src/options/logger.ts";
 import { clientWithClock } from "./fake/client-with-clock.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
 

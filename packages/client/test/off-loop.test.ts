@@ -1,7 +1,7 @@
 import { gzipSync, zstdCompressSync } from "node:zlib";
 import { MalformedError } from "@sordini/base";
 import { describe, expect, test } from "vitest";
-import { decompressOffLoop, isForOffLoop } from "../src/off-loop.ts";
+import { decompressOffLoop, isForOffLoop } from "../src/runtime/off-loop.ts";
 
 const parts = ["carrier=SK ".repeat(9000), "origin=OSL ".repeat(9000)];
 const whole = parts.join("");

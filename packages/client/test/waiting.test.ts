@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { withinDeadline } from "../src/waiting.ts";
+import { withinDeadline } from "../src/retries/waiting.ts";
 
 const unhandled = vi.fn();
 

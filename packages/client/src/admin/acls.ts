@@ -9,8 +9,8 @@ import {
 } from "@sordini/model";
 import { findAclMistake } from "@sordini/model/acls";
 import { SordiniError } from "../errors.ts";
-import * as is from "../option-schemas.ts";
-import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkArray, checkOptionNames, checkTypes } from "../options/options.ts";
 import type { Acl, AclCheck, AclDecision, AclFilter, NewAcl } from "../types/acl-admin.ts";
 import type { AdminContext } from "./calls.ts";
 import { outcomeOf, throwIfFailed, valuesOf } from "./items.ts";

@@ -2,7 +2,7 @@ import { callAny } from "../cluster/calls.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Admin } from "../types/admin.ts";
-import { Wait, WaitReporter } from "../wait-reporter.ts";
+import { Wait, WaitReporter } from "../retries/wait-reporter.ts";
 import { checkAcl, createAcls, deleteAcls, describeAcls, importAcls } from "./acls.ts";
 import { backupMethods } from "./backups.ts";
 import { surveyMethods } from "./broker-surveys.ts";

@@ -1,6 +1,6 @@
 import { callAny } from "../cluster/calls.ts";
-import * as is from "../option-schemas.ts";
-import { checkNumbers, checkOptions } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkNumbers, checkOptions } from "../options/options.ts";
 import type { BackupAdmin } from "../types/backup-admin.ts";
 import type { Methods } from "./calls.ts";
 

@@ -9,7 +9,7 @@ import { apis } from "@sordini/wire";
 import type { Response } from "../connection/request.ts";
 import { SordiniError } from "../errors.ts";
 import { changesPerRequestMax } from "../limits.ts";
-import { checkArray, invalid } from "../options.ts";
+import { checkArray, invalid } from "../options/options.ts";
 import type { Address } from "../runtime/address.ts";
 import type { ConfigChange, ConfigEntry, ConfigResource, DescribedConfig } from "../types/admin.ts";
 import type { ChangeOptions } from "../types/change-options.ts";

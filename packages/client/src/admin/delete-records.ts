@@ -4,8 +4,8 @@ import { type RoutedQuery, callLeaders, type LeadersContext } from "../cluster/l
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { brokerWaitMs } from "../limits.ts";
-import * as is from "../option-schemas.ts";
-import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkArray, checkOptionNames, checkTypes } from "../options/options.ts";
 import type { DeletedRecords, RecordDeletion } from "../types/admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Outcome, valuesOf } from "./items.ts";

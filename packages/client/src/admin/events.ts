@@ -2,8 +2,14 @@ import type { RecordedEvent } from "@sordini/model";
 import type { EventPages } from "@sordini/model/calls";
 import { errorOfFailure } from "../cluster/calls.ts";
 import { SordiniError } from "../errors.ts";
-import * as is from "../option-schemas.ts";
-import { checkArray, checkNames, checkNodeId, checkOptions, formatValue } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import {
+  checkArray,
+  checkNames,
+  checkNodeId,
+  checkOptions,
+  formatValue,
+} from "../options/options.ts";
 import type { ClusterEvent, EventFilter, EventListing } from "../types/event-admin.ts";
 import type { AdminContext } from "./calls.ts";
 

@@ -7,7 +7,7 @@ import { commitOffsets, fetchOffsets } from "../cluster/offset-requests.ts";
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
 import { groupOffsetsPerRequestMax } from "../limits.ts";
-import { checkArray } from "../options.ts";
+import { checkArray } from "../options/options.ts";
 import type { GroupOffset } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { checkGroup, errorOfGroup } from "./groups.ts";

@@ -6,8 +6,8 @@ import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { errorOf, SordiniError, unlessDenied } from "../errors.ts";
 import { concurrentGroupsMax } from "../limits.ts";
-import * as is from "../option-schemas.ts";
-import { checkArray, checkOptionNames, checkTypes, formatValue } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkArray, checkOptionNames, checkTypes, formatValue } from "../options/options.ts";
 import type {
   GroupDescription,
   GroupFilter,

@@ -1,7 +1,7 @@
 import { assessHealth, assessStop, type ClusterFacts } from "@sordini/model/health";
 import { SordiniError } from "../errors.ts";
-import * as is from "../option-schemas.ts";
-import { checkNodeId, checkOptions } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkNodeId, checkOptions } from "../options/options.ts";
 import type {
   ClusterHealth,
   HealthOptions,

@@ -3,7 +3,7 @@ import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { inspectionWaitMs } from "../limits.ts";
 import type { Admin, BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
-import { withinDeadline } from "../waiting.ts";
+import { withinDeadline } from "../retries/waiting.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
 import { type Outcome, settled } from "./items.ts";
 

@@ -3,8 +3,8 @@ import { callLeaders, type LeadersContext, type RoutedQuery } from "../cluster/l
 import { listOffsets as lookUpOffsets, timestampOf } from "../cluster/offsets.ts";
 import { expandPartitions, indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import { SordiniError } from "../errors.ts";
-import * as is from "../option-schemas.ts";
-import { checkNumbers, checkOptions } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkNumbers, checkOptions } from "../options/options.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Admin, ListedOffset } from "../types/admin.ts";
 import type { TopicPartition } from "../types/topic.ts";

@@ -3,7 +3,7 @@ import { type Api, apis } from "@sordini/wire";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { sdkSoftware } from "../connection/broker-connection.ts";
 import type { Address } from "../runtime/address.ts";
-import { pause } from "../waiting.ts";
+import { pause } from "../retries/waiting.ts";
 import { settled } from "./items.ts";
 
 type Context = Pick<LeadersContext, "runtime" | "brokers" | "wait">;

@@ -1,7 +1,7 @@
 import { errorOfFailure } from "../cluster/calls.ts";
 import { SordiniError } from "../errors.ts";
-import * as is from "../option-schemas.ts";
-import { checkArray, checkNodeId, checkOptions } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkArray, checkNodeId, checkOptions } from "../options/options.ts";
 import type {
   NodeQuarantineListing,
   QuarantinedPath,

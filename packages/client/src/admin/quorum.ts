@@ -2,8 +2,8 @@ import { formatEndpoint } from "@sordini/base";
 import { apis, zeroUuid } from "@sordini/wire";
 import { throwIfError } from "../cluster/coordinators.ts";
 import { SordiniError } from "../errors.ts";
-import * as is from "../option-schemas.ts";
-import { checkOptionNames, checkTypes, invalid } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkOptionNames, checkTypes, invalid } from "../options/options.ts";
 import type {
   NewQuorumVoter,
   QuorumDescription,

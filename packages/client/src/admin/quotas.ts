@@ -2,7 +2,7 @@ import { apis } from "@sordini/wire";
 import { quotaEntityTypesByName, quotaKeysByName, quotaMatchTypes } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
 import { changesPerRequestMax } from "../limits.ts";
-import { checkArray, checkOptionNames, invalid } from "../options.ts";
+import { checkArray, checkOptionNames, invalid } from "../options/options.ts";
 import type { ChangeOptions } from "../types/change-options.ts";
 import type {
   QuotaChange,

@@ -19,8 +19,8 @@ import {
 import { partitionName, sortPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
 import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
 import { brokerWaitMs, responseBytesMax } from "../limits.ts";
-import * as is from "../option-schemas.ts";
-import { checkArray, checkNumbers, checkOptions } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkArray, checkNumbers, checkOptions } from "../options/options.ts";
 import type { Address } from "../runtime/address.ts";
 import { targetOf } from "../runtime/sockets.ts";
 import type { BatchPosition, ReadBatchesOptions, StoredBatches } from "../types/batch-admin.ts";

@@ -2,7 +2,7 @@ import { quoted } from "@sordini/base";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
-import { checkArray, checkNumbers, checkOptionNames } from "../options.ts";
+import { checkArray, checkNumbers, checkOptionNames } from "../options/options.ts";
 import type {
   GivenOffset,
   GroupOffset,

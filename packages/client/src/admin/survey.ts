@@ -1,5 +1,5 @@
 import type { CallName, CallRequest, CallResponse } from "@sordini/model/calls";
-import { retryCall } from "../backoff.ts";
+import { retryCall } from "../retries/backoff.ts";
 import type { Brokers } from "../cluster/brokers.ts";
 import { callAt } from "../cluster/calls.ts";
 import { wasNotSent } from "../connection/request.ts";

@@ -5,8 +5,8 @@ import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { sortPartitions } from "../cluster/topic-partitions.ts";
 import { changesPerRequestMax } from "../limits.ts";
-import * as is from "../option-schemas.ts";
-import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkArray, checkOptionNames, checkTypes } from "../options/options.ts";
 import type { Address } from "../runtime/address.ts";
 import type {
   TransactionDescription,

@@ -1,7 +1,7 @@
 import { type Endpoint, parseEndpoint } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
-import * as is from "../option-schemas.ts";
-import { checkArray, checkOptionNames, checkOptions, checkTypes } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkArray, checkOptionNames, checkOptions, checkTypes } from "../options/options.ts";
 import type {
   Admin,
   ConfigChange,

@@ -9,8 +9,14 @@ import {
 import { findNameMistake } from "@sordini/model/acls";
 import { apis } from "@sordini/wire";
 import { namesPerRequestMax } from "../limits.ts";
-import * as is from "../option-schemas.ts";
-import { checkArray, checkNames, checkOptionNames, checkTypes, invalid } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import {
+  checkArray,
+  checkNames,
+  checkOptionNames,
+  checkTypes,
+  invalid,
+} from "../options/options.ts";
 import type { NewUser, UserDescription } from "../types/user-admin.ts";
 import { matchOutcomes, sendInChunks, settled, valuesOf } from "./items.ts";
 import { change, isSordini, read, type RequestContext } from "./requests.ts";

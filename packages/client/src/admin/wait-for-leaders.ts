@@ -1,6 +1,6 @@
 import { Backoff, readinessWaitMsMax } from "@sordini/base";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
-import { withinDeadline } from "../waiting.ts";
+import { withinDeadline } from "../retries/waiting.ts";
 import type { Outcome } from "./items.ts";
 
 /**

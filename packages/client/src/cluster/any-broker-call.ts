@@ -6,7 +6,7 @@ import { Deadline } from "../runtime/deadline.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { targetOf } from "../runtime/sockets.ts";
-import { retryDelayMs } from "../waiting.ts";
+import { retryDelayMs } from "../retries/waiting.ts";
 import { type OnFailed, retriesExhausted } from "./attempts.ts";
 
 export interface AnyBrokerCallOptions<Result> {

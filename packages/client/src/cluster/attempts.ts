@@ -4,7 +4,7 @@ import {
   type SordiniError,
   TimeoutError,
 } from "../errors.ts";
-import { inSeconds } from "../waiting.ts";
+import { inSeconds } from "../retries/waiting.ts";
 
 /** Called after each failed attempt, with the address that was tried. */
 export type OnFailed = (error: SordiniError, target: string) => void;

@@ -1,10 +1,10 @@
 import { apis } from "@sordini/wire";
-import { retryCall } from "../backoff.ts";
+import { retryCall } from "../retries/backoff.ts";
 import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
 import { silentBrokerMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Deadline } from "../runtime/deadline.ts";
-import { abortable, withinDeadline } from "../waiting.ts";
+import { abortable, withinDeadline } from "../retries/waiting.ts";
 import type { OnFailed } from "./attempts.ts";
 import { type Brokers, lookupCall } from "./brokers.ts";
 import { isRetried, type LeadersContext } from "./leader-calls.ts";

@@ -1,6 +1,6 @@
 import { apis } from "@sordini/wire";
 import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
-import { isFatal } from "../fatal-errors.ts";
+import { isFatal } from "../retries/fatal-errors.ts";
 import { namesPerRequestMax } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { inChunks } from "./chunks.ts";

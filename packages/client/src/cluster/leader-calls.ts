@@ -1,12 +1,12 @@
 import { Backoff, formatEndpoint } from "@sordini/base";
-import { hasTimeToRetry } from "../backoff.ts";
+import { hasTimeToRetry } from "../retries/backoff.ts";
 import { errorOf, SordiniError } from "../errors.ts";
-import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
+import { isFatal, warnIfUnexpected } from "../retries/fatal-errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { abortable, bulkRetryDelayMs, withinDeadline } from "../waiting.ts";
-import type { Wait } from "../wait-reporter.ts";
+import { abortable, bulkRetryDelayMs, withinDeadline } from "../retries/waiting.ts";
+import type { Wait } from "../retries/wait-reporter.ts";
 import type { Address } from "../runtime/address.ts";
 import { Deadline } from "../runtime/deadline.ts";
 import type { Brokers } from "./brokers.ts";

@@ -1,7 +1,7 @@
 import { apis } from "@sordini/wire";
 import type { Response } from "../connection/request.ts";
 import { SordiniError } from "../errors.ts";
-import { formatValue } from "../options.ts";
+import { formatValue } from "../options/options.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { Address } from "../runtime/address.ts";
 import {

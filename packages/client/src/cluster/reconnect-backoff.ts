@@ -2,7 +2,7 @@ import { type Millis, quickRetryMs } from "@sordini/base";
 import type { ConnectError } from "@sordini/security";
 import { reconnectBackoffMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import { withJitter } from "../waiting.ts";
+import { withJitter } from "../retries/waiting.ts";
 
 /** With this factor, a broker that returns is noticed within about a third of its outage. */
 const growth = 1.3;

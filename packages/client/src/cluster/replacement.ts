@@ -2,7 +2,7 @@ import { TimeoutError } from "../errors.ts";
 import { silentBrokerMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { targetOf } from "../runtime/sockets.ts";
-import { withinDeadline } from "../waiting.ts";
+import { withinDeadline } from "../retries/waiting.ts";
 import type { Brokers } from "./brokers.ts";
 
 interface Watched {

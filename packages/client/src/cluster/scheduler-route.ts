@@ -1,10 +1,10 @@
 import { alterSchedule, describeSchedule } from "@sordini/wire";
-import { retryCall } from "../backoff.ts";
+import { retryCall } from "../retries/backoff.ts";
 import type { Body, Response } from "../connection/request.ts";
 import { errorOf, isUnknownTopic, type SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Deadline } from "../runtime/deadline.ts";
-import { abortable } from "../waiting.ts";
+import { abortable } from "../retries/waiting.ts";
 import { lookupCall } from "./brokers.ts";
 import { needsSordini } from "./calls.ts";
 import { locateInTime, type Outcome } from "./coordinators.ts";

@@ -1,6 +1,6 @@
 import type { LeadersContext } from "./leader-calls.ts";
-import * as is from "../option-schemas.ts";
-import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkArray, checkOptionNames, checkTypes } from "../options/options.ts";
 import type { TopicPartition } from "../types/topic.ts";
 
 /** Validates and copies `topic` and `partition`. Extra fields are dropped, not rejected. */

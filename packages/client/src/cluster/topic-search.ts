@@ -1,9 +1,9 @@
 import type { Clock, Millis } from "@sordini/base";
 import { isUnknownTopic, type SordiniError } from "../errors.ts";
-import { isFatal } from "../fatal-errors.ts";
+import { isFatal } from "../retries/fatal-errors.ts";
 import { Deadline } from "../runtime/deadline.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { Wait } from "../wait-reporter.ts";
+import type { Wait } from "../retries/wait-reporter.ts";
 import { retriesExhausted } from "./attempts.ts";
 
 export interface LookUpOptions {

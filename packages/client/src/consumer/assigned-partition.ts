@@ -2,7 +2,7 @@ import { type EpochEnd, EpochHistory, type Millis } from "@sordini/base";
 import { latestEpochs } from "../cluster/commit-metadata.ts";
 import type { SordiniError } from "../errors.ts";
 import type { TopicDefinition, TopicPartition } from "../types/topic.ts";
-import type { Stuck } from "../wait-reporter.ts";
+import type { Stuck } from "../retries/wait-reporter.ts";
 import { ReadAhead } from "./read-ahead.ts";
 
 /** The fetch loop that delivers a partition's batches. */

@@ -10,7 +10,7 @@ import {
 } from "@sordini/records";
 import { systemCrc32c } from "@sordini/compression/crc";
 import { SordiniError } from "../errors.ts";
-import { decompressOffLoop, isForOffLoop } from "../off-loop.ts";
+import { decompressOffLoop, isForOffLoop } from "../runtime/off-loop.ts";
 import { AbortedBatchFilter } from "../cluster/aborted-batches.ts";
 import { checkMessageFormat, type FetchedPartition } from "../cluster/fetch-responses.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";

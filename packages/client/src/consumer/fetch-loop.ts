@@ -18,7 +18,7 @@ import {
   shortFetchWaitMs,
   shortFetchWaitsForMs,
 } from "../limits.ts";
-import type { ConsumerSettings } from "../options.ts";
+import type { ConsumerSettings } from "../options/options.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";

@@ -3,19 +3,19 @@ import type { Connections } from "../cluster/connections.ts";
 import type { FetchedPartition } from "../cluster/fetch-responses.ts";
 import type { LeaderHint, Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
-import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
+import { isFatal, warnIfUnexpected } from "../retries/fatal-errors.ts";
 import {
   consumerTickMs,
   followerAvoidanceMs,
   followerChoiceMs,
   waitingAfterMs,
 } from "../limits.ts";
-import type { ConsumerSettings } from "../options.ts";
+import type { ConsumerSettings } from "../options/options.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import { retryDelayMs } from "../waiting.ts";
-import type { Stuck, WaitReporter } from "../wait-reporter.ts";
+import { retryDelayMs } from "../retries/waiting.ts";
+import type { Stuck, WaitReporter } from "../retries/wait-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { Chunk } from "./chunk.ts";
 import { FetchLoop } from "./fetch-loop.ts";

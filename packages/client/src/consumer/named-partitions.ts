@@ -1,7 +1,7 @@
 import { noPartition } from "../cluster/leader-calls.ts";
 import type { Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
-import type { ConsumerSettings } from "../options.ts";
+import type { ConsumerSettings } from "../options/options.ts";
 import type { PartitionSource, Source } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { AssignedPartition } from "./assigned-partition.ts";

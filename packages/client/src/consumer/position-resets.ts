@@ -1,7 +1,7 @@
 import type { FetchedPartition } from "../cluster/fetch-responses.ts";
 import { SordiniError } from "../errors.ts";
-import { isFatal } from "../fatal-errors.ts";
-import { type ConsumerSettings, outOfRangePolicyOf } from "../options.ts";
+import { isFatal } from "../retries/fatal-errors.ts";
+import { type ConsumerSettings, outOfRangePolicyOf } from "../options/options.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { ClientLogger } from "../types/diagnostics.ts";
 import type { TopicPartition } from "../types/topic.ts";

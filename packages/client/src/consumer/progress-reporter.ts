@@ -3,7 +3,7 @@ import type { FetchedPartition } from "../cluster/fetch-responses.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import type { SordiniError } from "../errors.ts";
-import { isFatal } from "../fatal-errors.ts";
+import { isFatal } from "../retries/fatal-errors.ts";
 import type { PartitionProgress } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";

@@ -2,7 +2,7 @@ import type { Millis } from "@sordini/base";
 import { batchSliceMs } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";
-import { rejected } from "../waiting.ts";
+import { rejected } from "../retries/waiting.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { BatchIteration } from "./batch-iteration.ts";
 import type { RecordIterator } from "./record.ts";

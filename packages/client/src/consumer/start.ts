@@ -15,7 +15,7 @@ import {
   checkNumbers,
   checkOptionNames,
   outOfRangePolicyOf,
-} from "../options.ts";
+} from "../options/options.ts";
 import type { PartitionSource, Source, StartPosition } from "../types/consumer.ts";
 import type { Topic, TopicDefinition, TopicPartition } from "../types/topic.ts";
 import { AssignedPartition } from "./assigned-partition.ts";

@@ -1,5 +1,5 @@
 import type { Clock, Millis } from "@sordini/base";
-import { Notifier } from "../notifier.ts";
+import { Notifier } from "../retries/notifier.ts";
 import type { Activity, Work } from "./ownership.ts";
 import type { LateWork } from "./late-work.ts";
 

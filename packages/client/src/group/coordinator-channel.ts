@@ -13,7 +13,7 @@ import {
 } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { Deadline } from "../runtime/deadline.ts";
-import { abortable } from "../waiting.ts";
+import { abortable } from "../retries/waiting.ts";
 
 export interface CoordinatorChannelOptions extends CoordinatorContext {
   readonly groupId: string;

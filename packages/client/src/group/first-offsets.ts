@@ -5,7 +5,7 @@ import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { splitIntoRequests } from "../cluster/offset-commits.ts";
 import { commitOffsets } from "../cluster/offset-requests.ts";
 import type { SordiniError } from "../errors.ts";
-import { isFatal } from "../fatal-errors.ts";
+import { isFatal } from "../retries/fatal-errors.ts";
 import type { MemberIdentity } from "../types/group.ts";
 import type { GroupPartition } from "./ownership.ts";
 import { checkCommitted, fetchCommitted } from "./committed-offsets.ts";

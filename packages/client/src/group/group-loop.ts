@@ -1,5 +1,5 @@
 import { FetchedBatch } from "../consumer/record.ts";
-import { invalid } from "../options.ts";
+import { invalid } from "../options/options.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import type { Work } from "./ownership.ts";
 import type { Membership } from "./membership.ts";

@@ -3,7 +3,7 @@ import { apis } from "@sordini/wire";
 import { metadataRequest } from "../cluster/metadata-request.ts";
 import { topicIdOf } from "../cluster/topic-ids.ts";
 import { errorOf, isUnknownTopic } from "../errors.ts";
-import { isFatal } from "../fatal-errors.ts";
+import { isFatal } from "../retries/fatal-errors.ts";
 import { consumerTickMs, metadataMaxAgeMsDefault } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { CoordinatorChannel } from "./coordinator-channel.ts";

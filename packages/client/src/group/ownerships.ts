@@ -1,5 +1,5 @@
 import { partitionKey } from "@sordini/base";
-import { Notifier } from "../notifier.ts";
+import { Notifier } from "../retries/notifier.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import type { BatchIteration } from "../consumer/batch-iteration.ts";
 import type { WarnOfMove } from "../consumer/move-warnings.ts";

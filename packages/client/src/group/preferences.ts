@@ -1,5 +1,5 @@
 import { preferredPartitionsMax } from "@sordini/base";
-import { formatValue, invalid } from "../options.ts";
+import { formatValue, invalid } from "../options/options.ts";
 import type { TopicPartition } from "../types/topic.ts";
 
 /** One topic of a heartbeat's preferred partitions. */

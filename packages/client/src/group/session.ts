@@ -1,14 +1,14 @@
 import { Backoff, formatEndpoint, type Millis } from "@sordini/base";
-import { Notifier } from "../notifier.ts";
+import { Notifier } from "../retries/notifier.ts";
 import { type CoordinatorContext, findCoordinator } from "../cluster/coordinators.ts";
 import type { Metadata } from "../cluster/metadata.ts";
 import type { Capabilities } from "../connection/capabilities.ts";
 import { SordiniError } from "../errors.ts";
-import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
+import { isFatal, warnIfUnexpected } from "../retries/fatal-errors.ts";
 import { instanceReleaseMarginMs, leaseMsMin } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { MemberIdentity } from "../types/group.ts";
-import { Wait } from "../wait-reporter.ts";
+import { Wait } from "../retries/wait-reporter.ts";
 import { Absence } from "./absence.ts";
 import { ClassicProtocol } from "./classic/classic-protocol.ts";
 import type { Commit, CommitQueue } from "./commit-queue.ts";
@@ -17,7 +17,7 @@ import { ConsumerProtocol } from "./consumer-protocol.ts";
 import { CoordinatorChannel } from "./coordinator-channel.ts";
 import { GroupTopics } from "./group-topics.ts";
 import type { GroupProtocol, ProtocolHost } from "./protocol.ts";
-import { notReady, probeContact } from "../probe.ts";
+import { notReady, probeContact } from "../retries/probe.ts";
 import type { Probe } from "../types/probe.ts";
 
 type Member = Omit<ProtocolHost, "runtime" | "topics" | "renewLease" | "lose" | "heartbeatSoon">;

@@ -1,8 +1,8 @@
 import { groupTextLengthMax } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
 import { autoCommitMsDefault, maxProcessingMsDefault } from "../limits.ts";
-import * as is from "../option-schemas.ts";
-import { checkNumbers, checkTypes, groupOptionNames, invalid } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkNumbers, checkTypes, groupOptionNames, invalid } from "../options/options.ts";
 import type { GroupOptions } from "../types/group.ts";
 
 /**

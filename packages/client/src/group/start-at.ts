@@ -1,12 +1,12 @@
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { NonRetriableError, SordiniError } from "../errors.ts";
-import { warnIfUnexpected } from "../fatal-errors.ts";
-import { checkNumbers, formatValue, invalid } from "../options.ts";
+import { warnIfUnexpected } from "../retries/fatal-errors.ts";
+import { checkNumbers, formatValue, invalid } from "../options/options.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { StoredOffset } from "../types/group.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { abortable, inSeconds, withinDeadline } from "../waiting.ts";
+import { abortable, inSeconds, withinDeadline } from "../retries/waiting.ts";
 import type { GroupPartition } from "./ownership.ts";
 import type { GroupSettings } from "./settings.ts";
 

@@ -1,9 +1,9 @@
 import { type Millis, retry } from "@sordini/base";
 import { type SordiniError, TimeoutError } from "../errors.ts";
-import { throwIfFatal } from "../fatal-errors.ts";
+import { throwIfFatal } from "../retries/fatal-errors.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { Wait } from "../wait-reporter.ts";
-import { abortable, inSeconds, withinDeadline } from "../waiting.ts";
+import type { Wait } from "../retries/wait-reporter.ts";
+import { abortable, inSeconds, withinDeadline } from "../retries/waiting.ts";
 
 /** Describes one caller's wait for a preparation. */
 export interface PreparationWait {

@@ -3,7 +3,7 @@ import type { ProducerStamp } from "@sordini/records";
 import type { SordiniError } from "../errors.ts";
 import type { OnDelivery, RecordMetadata } from "../types/producer.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { callBack } from "../waiting.ts";
+import { callBack } from "../retries/waiting.ts";
 import type { Owner, Pending } from "./owner.ts";
 
 /** The delivery result of a batch, or of one of its records. */

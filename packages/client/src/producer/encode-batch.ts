@@ -9,7 +9,7 @@ import {
   type CompressionCodec,
 } from "@sordini/records";
 import { inlineDecompressedBytesMax, nodeCompression } from "@sordini/compression";
-import { compressOffLoop, hasOffLoopForm } from "../off-loop.ts";
+import { compressOffLoop, hasOffLoopForm } from "../runtime/off-loop.ts";
 
 /** An encoded batch without its sequence number and CRC. It may still be compressing. */
 export type EncodedBatch =

@@ -1,5 +1,5 @@
 import type { SordiniError } from "../errors.ts";
-import type { ProducerSettings } from "../options.ts";
+import type { ProducerSettings } from "../options/options.ts";
 
 /** A waiting call, or one producer's records in a batch. */
 export interface Pending {

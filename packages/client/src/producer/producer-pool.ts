@@ -1,6 +1,6 @@
 import { BoundedMap, type Millis } from "@sordini/base";
 import { idleProducersMax, producerOptionSetsMax } from "../limits.ts";
-import type { ProducerSettings } from "../options.ts";
+import type { ProducerSettings } from "../options/options.ts";
 import { Accumulator, type ClusterContext, producerClosed } from "./accumulator.ts";
 
 /** An accumulator or a transactional producer, which holds connections while it is in the pool. */

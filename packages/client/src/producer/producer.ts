@@ -1,10 +1,10 @@
 import { AsyncResource } from "node:async_hooks";
 import type { Clock } from "@sordini/base";
 import type { SordiniError } from "../errors.ts";
-import { checkIterable, closeTimeoutMs, invalid, formatValue } from "../options.ts";
+import { checkIterable, closeTimeoutMs, invalid, formatValue } from "../options/options.ts";
 import type { Framing } from "../preparation/framing.ts";
 import type { Preparations } from "../preparation/preparations.ts";
-import { copyOfOrigin, partitionOriginOf } from "../record-origin.ts";
+import { copyOfOrigin, partitionOriginOf } from "../preparation/record-origin.ts";
 import { sendChannel } from "../runtime/channels.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type {
@@ -16,7 +16,7 @@ import type {
   SendOptions,
 } from "../types/producer.ts";
 import type { Topic } from "../types/topic.ts";
-import { abortable, rejected, withinDeadline } from "../waiting.ts";
+import { abortable, rejected, withinDeadline } from "../retries/waiting.ts";
 import {
   type Accumulator,
   closeTimedOut,

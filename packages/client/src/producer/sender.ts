@@ -12,8 +12,8 @@ import {
 import type { Guard } from "../runtime/guard.ts";
 import type { RunningClock } from "../runtime/running-clock.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import { retryDelayMs } from "../waiting.ts";
-import type { WaitReporter } from "../wait-reporter.ts";
+import { retryDelayMs } from "../retries/waiting.ts";
+import type { WaitReporter } from "../retries/wait-reporter.ts";
 import { expireBatches } from "./expiry.ts";
 import { LeaderConnections } from "./leader-connections.ts";
 import type { Attempt, PartitionQueue } from "./partition-queue.ts";

@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import type { Framing } from "../preparation/framing.ts";
-import type { Wait } from "../wait-reporter.ts";
+import type { Wait } from "../retries/wait-reporter.ts";
 import type { Owner, Pending } from "./owner.ts";
 import type { TopicWriter } from "./topic-writer.ts";
 

@@ -2,13 +2,13 @@ import { itemsPerTickMax, type Timer } from "@sordini/base";
 import type { Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { isUnknownTopic, SordiniError, TimeoutError } from "../errors.ts";
 import { bufferBytesDefault, senderTickMs, stalledTopicMs } from "../limits.ts";
-import type { ProducerSettings } from "../options.ts";
+import type { ProducerSettings } from "../options/options.ts";
 import type { Framing } from "../preparation/framing.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { RunningClock } from "../runtime/running-clock.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import { Wait, type WaitReporter } from "../wait-reporter.ts";
-import { inSeconds } from "../waiting.ts";
+import { Wait, type WaitReporter } from "../retries/wait-reporter.ts";
+import { inSeconds } from "../retries/waiting.ts";
 import type { BufferSpace } from "./buffer-space.ts";
 import { type TopicEntry, Waiter, type WaitingCall } from "./topic-entry.ts";
 

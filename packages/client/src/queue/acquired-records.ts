@@ -18,9 +18,9 @@ import {
   toCorruptError,
 } from "../consumer/record.ts";
 import { originalOfForeignCopy } from "../consumer/redriven-copies.ts";
-import { decompressOffLoop, isForOffLoop } from "../off-loop.ts";
+import { decompressOffLoop, isForOffLoop } from "../runtime/off-loop.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { Wait, WaitReporter } from "../wait-reporter.ts";
+import { Wait, WaitReporter } from "../retries/wait-reporter.ts";
 import type { QueueContext } from "./context.ts";
 import { FetchedJob } from "./job.ts";
 import type { Lock } from "./locks.ts";

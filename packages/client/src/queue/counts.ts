@@ -1,8 +1,8 @@
-import { retryCall } from "../backoff.ts";
+import { retryCall } from "../retries/backoff.ts";
 import { SordiniError } from "../errors.ts";
 import type { QueueDescription } from "../types/queue-admin.ts";
 import type { JobCounts } from "../types/queue.ts";
-import { abortable } from "../waiting.ts";
+import { abortable } from "../retries/waiting.ts";
 import type { DelayedJobsContext } from "./delayed-jobs.ts";
 
 /** Implements `Queue.counts`. */

@@ -6,7 +6,7 @@ import { waitingAgainMs } from "../limits.ts";
 import { deadLetterOptions, sendDeadLetter } from "../run/dead-letters.ts";
 import { failureReports, type ReportFailure } from "../run/failure-reports.ts";
 import type { Producer } from "../types/producer.ts";
-import { abortable, pause, withinDeadline, withJitter } from "../waiting.ts";
+import { abortable, pause, withinDeadline, withJitter } from "../retries/waiting.ts";
 import type { Attempt } from "./attempt.ts";
 import type { QueueContext } from "./context.ts";
 import { type Outcome, outcomes } from "./locks.ts";

@@ -1,6 +1,6 @@
 import { SordiniError } from "../errors.ts";
-import * as is from "../option-schemas.ts";
-import { checkIterable, checkTypes, closeTimeoutMs, invalid } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkIterable, checkTypes, closeTimeoutMs, invalid } from "../options/options.ts";
 import type { Handler } from "../types/group.ts";
 import type { JobPageOptions, JobRef, JobState, QueueName } from "../types/jobs.ts";
 import type {
@@ -21,7 +21,7 @@ import type {
   RepeatJobOptions,
 } from "../types/queue.ts";
 import type { Topic } from "../types/topic.ts";
-import { abortable, withinDeadline } from "../waiting.ts";
+import { abortable, withinDeadline } from "../retries/waiting.ts";
 import { countJobs } from "./counts.ts";
 import { DelayedJobs, type DelayedJobsContext } from "./delayed-jobs.ts";
 import { toNewJob, toNewJobs } from "./job.ts";
@@ -31,7 +31,7 @@ import { Shutdown } from "./shutdown.ts";
 import type { TopicMarks } from "./topic-marks.ts";
 import type { runWorker, WorkerOptions } from "./worker.ts";
 import type { ShareMember } from "./share-member.ts";
-import { notAlive, notReady } from "../probe.ts";
+import { notAlive, notReady } from "../retries/probe.ts";
 import type { Probe } from "../types/probe.ts";
 
 /** A stopping queue still accepts jobs, because running handlers may add some. */

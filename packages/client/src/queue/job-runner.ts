@@ -1,7 +1,7 @@
 import { Fifo, type Millis } from "@sordini/base";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { NonRetriableError, SordiniError } from "../errors.ts";
-import { Notifier } from "../notifier.ts";
+import { Notifier } from "../retries/notifier.ts";
 import { Dispatcher, traced } from "../run/dispatcher.ts";
 import { faultOf } from "../runtime/guard.ts";
 import { RunningClock } from "../runtime/running-clock.ts";

@@ -1,7 +1,7 @@
 import { BatchDecoders } from "../consumer/batch-decoders.ts";
 import { SerializationError } from "../errors.ts";
 import type { JobPage, ListedJob } from "../types/jobs.ts";
-import { Wait, WaitReporter } from "../wait-reporter.ts";
+import { Wait, WaitReporter } from "../retries/wait-reporter.ts";
 import type { QueueContext } from "./context.ts";
 
 /** Applies the topic's serdes to a page. A bad key or value throws only when it is read. */

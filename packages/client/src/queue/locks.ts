@@ -1,11 +1,11 @@
 import type { Millis } from "@sordini/base";
 import { acknowledgeTypes, retryDelayMsMax } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
-import { warnIfUnexpected } from "../fatal-errors.ts";
+import { warnIfUnexpected } from "../retries/fatal-errors.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { Wait } from "../wait-reporter.ts";
-import { retryDelayMs } from "../waiting.ts";
+import { Wait } from "../retries/wait-reporter.ts";
+import { retryDelayMs } from "../retries/waiting.ts";
 
 /** How a record is acknowledged. Only Sordini receives the fields other than `type`. */
 export interface Outcome {

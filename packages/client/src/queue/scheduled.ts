@@ -5,7 +5,7 @@ import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { SchedulerRoute } from "../cluster/scheduler-route.ts";
 import type { Body, Response } from "../connection/request.ts";
 import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
-import { abortable, inSeconds } from "../waiting.ts";
+import { abortable, inSeconds } from "../retries/waiting.ts";
 
 /** A serialized record. Its bytes must not change until `schedule` has settled. */
 export interface RecordToSchedule {

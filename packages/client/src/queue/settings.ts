@@ -1,8 +1,8 @@
 import { deduplicateMsMax, formatJobId, retryDelayMsMax } from "@sordini/model";
-import { isPositionName } from "../job-names.ts";
+import { isPositionName } from "../admin/job-names.ts";
 import { groupSettings } from "../group/settings.ts";
 import { maxProcessingMsDefault } from "../limits.ts";
-import * as is from "../option-schemas.ts";
+import * as is from "../options/option-schemas.ts";
 import {
   checkNumbers,
   checkOptionNames,
@@ -10,7 +10,7 @@ import {
   checkTypes,
   formatValue,
   invalid,
-} from "../options.ts";
+} from "../options/options.ts";
 import { type RunSettings, runSettings } from "../run/settings.ts";
 import type {
   AddJobOptions,

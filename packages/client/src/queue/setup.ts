@@ -15,12 +15,12 @@ import { throwIfError } from "../cluster/coordinators.ts";
 import type { TopicInfo } from "../cluster/metadata.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import { isDenial, isUnknownTopic, SordiniError, unlessDenied } from "../errors.ts";
-import { throwIfFatal } from "../fatal-errors.ts";
+import { throwIfFatal } from "../retries/fatal-errors.ts";
 import { lagMsMax } from "../limits.ts";
-import { warnUser } from "../logger.ts";
-import { invalid } from "../options.ts";
+import { warnUser } from "../options/logger.ts";
+import { invalid } from "../options/options.ts";
 import type { ConfigResource, NewTopic } from "../types/admin.ts";
-import { pause } from "../waiting.ts";
+import { pause } from "../retries/waiting.ts";
 import type { QueueContext } from "./context.ts";
 import type { WorkerSettings } from "./settings.ts";
 

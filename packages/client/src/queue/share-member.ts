@@ -2,13 +2,13 @@ import { Backoff, randomUuid } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { findCoordinator, throwIfError } from "../cluster/coordinators.ts";
 import { SordiniError } from "../errors.ts";
-import { throwIfFatal } from "../fatal-errors.ts";
+import { throwIfFatal } from "../retries/fatal-errors.ts";
 import { CoordinatorChannel } from "../group/coordinator-channel.ts";
 import { leaveWaitMs } from "../limits.ts";
-import { Wait } from "../wait-reporter.ts";
-import { abortable, pause } from "../waiting.ts";
+import { Wait } from "../retries/wait-reporter.ts";
+import { abortable, pause } from "../retries/waiting.ts";
 import type { QueueContext } from "./context.ts";
-import { probeContact } from "../probe.ts";
+import { probeContact } from "../retries/probe.ts";
 import type { Probe } from "../types/probe.ts";
 
 /** Kafka assigns nothing until it has initialized the group's partitions. */

@@ -5,7 +5,7 @@ import type { Leader } from "../cluster/metadata.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import type { Response } from "../connection/request.ts";
 import { errorOf, type SordiniError } from "../errors.ts";
-import { isFatal } from "../fatal-errors.ts";
+import { isFatal } from "../retries/fatal-errors.ts";
 import {
   leaveWaitMs,
   fetchResponseBytesMax,

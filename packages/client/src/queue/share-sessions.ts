@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import type { Stuck } from "../wait-reporter.ts";
+import type { Stuck } from "../retries/wait-reporter.ts";
 import { PartitionLocks } from "./locks.ts";
 import { noDemand, type SessionHost, ShareSession } from "./share-session.ts";
 

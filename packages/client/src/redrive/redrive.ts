@@ -3,7 +3,7 @@ import { cliFlags } from "@sordini/base/commands";
 import { copyReaderOption, redriveGroupOf } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import { SordiniError } from "../errors.ts";
-import { checkArray, invalid } from "../options.ts";
+import { checkArray, invalid } from "../options/options.ts";
 import type { ClientApi } from "../types/client.ts";
 import type { ConsumedRecord, ConsumerOptions } from "../types/consumer.ts";
 import type { TransactionalHandler } from "../types/group.ts";

@@ -4,7 +4,7 @@ import {
   type RegistryResponse,
   schemasTopic,
 } from "@sordini/model/schemas";
-import { retryCall, type RetryPolicy } from "../backoff.ts";
+import { retryCall, type RetryPolicy } from "../retries/backoff.ts";
 import { type Brokers, lookupCall } from "../cluster/brokers.ts";
 import { callAny, callAt } from "../cluster/calls.ts";
 import { isRetriableError, locateInTime } from "../cluster/coordinators.ts";
@@ -14,8 +14,8 @@ import type { Address } from "../runtime/address.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime, Waiting } from "../runtime/runtime.ts";
 import type { RegistryCallOptions, SchemaRegistryOptions } from "../types/schema-registry.ts";
-import { Wait, WaitReporter } from "../wait-reporter.ts";
-import { abortable } from "../waiting.ts";
+import { Wait, WaitReporter } from "../retries/wait-reporter.ts";
+import { abortable } from "../retries/waiting.ts";
 import { checkRequest } from "./requests.ts";
 import type { Retry } from "./rest.ts";
 

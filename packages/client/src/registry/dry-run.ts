@@ -11,7 +11,7 @@ import {
 import { SchemaError } from "@sordini/schemas/format";
 import { resolveSchema } from "@sordini/schemas/wire";
 import { type ErrorCode, SordiniError } from "../errors.ts";
-import { checkSerdes, formatValue, invalid } from "../options.ts";
+import { checkSerdes, formatValue, invalid } from "../options/options.ts";
 import type {
   RegistryCallOptions,
   SchemaRegistry,

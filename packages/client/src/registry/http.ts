@@ -5,7 +5,7 @@ import { AuthenticationError, ConnectionError, SordiniError, TimeoutError } from
 import { Deadline } from "../runtime/deadline.ts";
 import type { SchemaRegistryOptions } from "../types/schema-registry.ts";
 import type { Secret } from "../types/security.ts";
-import { abortable } from "../waiting.ts";
+import { abortable } from "../retries/waiting.ts";
 import { realTime } from "../runtime/real-time.ts";
 
 export interface HttpRequest {

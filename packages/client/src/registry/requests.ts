@@ -9,7 +9,7 @@ import {
   type SubjectOptionChanges,
 } from "@sordini/model/schemas";
 import { SordiniError } from "../errors.ts";
-import * as is from "../option-schemas.ts";
+import * as is from "../options/option-schemas.ts";
 import {
   checkArray,
   checkOptionNames,
@@ -17,7 +17,7 @@ import {
   checkTypes,
   formatValue,
   invalid,
-} from "../options.ts";
+} from "../options/options.ts";
 import type { NewSchema, RegistryCallOptions } from "../types/schema-registry.ts";
 
 // Validates the arguments of calls to the schema registry.

@@ -7,8 +7,8 @@ import {
 } from "@sordini/model/schemas";
 import { findNameMistake } from "@sordini/model/acls";
 import { type ErrorCode, SordiniError } from "../errors.ts";
-import * as is from "../option-schemas.ts";
-import { checkTypes } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkTypes } from "../options/options.ts";
 import type {
   CompatibilityOptions,
   NewSchema,

@@ -1,9 +1,9 @@
 import { inspect } from "node:util";
 import { deadLetterHeaders, deadLetterPrefix, describeError } from "@sordini/model";
-import { retryCall, type RetryPolicy } from "../backoff.ts";
+import { retryCall, type RetryPolicy } from "../retries/backoff.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
-import { isFatal } from "../fatal-errors.ts";
+import { isFatal } from "../retries/fatal-errors.ts";
 import { loggedBackoffMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";

@@ -1,4 +1,4 @@
-import type { Notifier } from "../notifier.ts";
+import type { Notifier } from "../retries/notifier.ts";
 import { processChannel } from "../runtime/channels.ts";
 import type { TimeSlice } from "../runtime/time-slice.ts";
 import type { ProcessEvent } from "../types/diagnostics.ts";

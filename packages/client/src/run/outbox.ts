@@ -1,11 +1,16 @@
 import type { Clock } from "@sordini/base";
 import { heldRecordOverheadBytes } from "../limits.ts";
-import { checkIterable } from "../options.ts";
+import { checkIterable } from "../options/options.ts";
 import { contentOf, copyOf, keepsMarkKey, nameOf, timestampOf } from "../producer/content.ts";
 import { SendTrace } from "../producer/send-trace.ts";
-import { copyOfOrigin, originKey, partitionOriginOf, type RecordOrigin } from "../record-origin.ts";
+import {
+  copyOfOrigin,
+  originKey,
+  partitionOriginOf,
+  type RecordOrigin,
+} from "../preparation/record-origin.ts";
 import { sendChannel } from "../runtime/channels.ts";
-import { bytes } from "../serializers.ts";
+import { bytes } from "../serdes/serializers.ts";
 import { invalidState } from "../transactions/failures.ts";
 import type { HandlerTransaction } from "../types/group.ts";
 import type { OutgoingRecord, RecordFor } from "../types/producer.ts";

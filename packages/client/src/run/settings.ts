@@ -4,7 +4,7 @@ import {
   maxDelayMsDefault,
   maxRecordsDefault,
 } from "../limits.ts";
-import * as is from "../option-schemas.ts";
+import * as is from "../options/option-schemas.ts";
 import {
   checkNumbers,
   checkOptionNames,
@@ -13,7 +13,7 @@ import {
   formatValue,
   invalid,
   rejectTransactionOptions,
-} from "../options.ts";
+} from "../options/options.ts";
 import {
   isTransactional,
   type TransactionalSettings,

@@ -2,7 +2,7 @@
 // store the defaults, or each read of `id: z.string().default(randomUUID)` would give another id.
 import { quoted } from "@sordini/base";
 import { SerializationError } from "../errors.ts";
-import { findDifference, hasToJson, isRecord } from "../json-text.ts";
+import { findDifference, hasToJson, isRecord } from "./json-text.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
 import { setOwn } from "./edited-copy.ts";
 import {

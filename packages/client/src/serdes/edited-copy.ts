@@ -1,4 +1,4 @@
-import { hasToJson, storedFormOf } from "../json-text.ts";
+import { hasToJson, storedFormOf } from "./json-text.ts";
 
 export type Path = readonly (string | number)[];
 type Properties = Record<string | number, unknown>;

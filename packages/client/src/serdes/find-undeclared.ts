@@ -8,7 +8,7 @@ import {
   spellingsOf,
 } from "@sordini/schemas/spelling";
 import { SerializationError } from "../errors.ts";
-import { hasToJson, isRecord, storedFormOf } from "../json-text.ts";
+import { hasToJson, isRecord, storedFormOf } from "./json-text.ts";
 import { copyWith, type Path } from "./edited-copy.ts";
 import type { Child, Structure } from "./structure.ts";
 import { unusedFields } from "./unused-fields.ts";

@@ -1,5 +1,5 @@
 // Reads the fields that a plain JSON Schema declares, so that a misspelled one can be refused.
-import { isRecord } from "../json-text.ts";
+import { isRecord } from "./json-text.ts";
 import type { Structure } from "./structure.ts";
 
 type Keywords = Readonly<Record<string, unknown>>;

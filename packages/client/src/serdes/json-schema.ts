@@ -1,9 +1,9 @@
 // The entry "@sordini/client/json-schema".
 import { SchemaError } from "@sordini/schemas/format";
 import { jsonFormat, jsonValidator } from "@sordini/schemas/json";
-import { hasSameContent, isRecord } from "../json-text.ts";
-import { invalid } from "../options.ts";
-import { json, readJson, schemaJson, string } from "../serializers.ts";
+import { hasSameContent, isRecord } from "./json-text.ts";
+import { invalid } from "../options/options.ts";
+import { json, readJson, schemaJson, string } from "./serializers.ts";
 import type { ParsedJson, Serde } from "../types/serde.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
 import { refuseMisspelled, undeclaredFinder } from "./find-undeclared.ts";

@@ -5,7 +5,7 @@ import {
   nestingDepthMax,
   SchemaError,
 } from "@sordini/schemas/format";
-import { formatValue, invalid } from "../options.ts";
+import { formatValue, invalid } from "../options/options.ts";
 import type { ReferencedSchema } from "./options.ts";
 
 /** The application's schema, as text, with the texts of the schemas that it refers to. */

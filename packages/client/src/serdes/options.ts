@@ -1,5 +1,5 @@
-import * as is from "../option-schemas.ts";
-import { checkOptionNames, checkTypes, invalid } from "../options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkOptionNames, checkTypes, invalid } from "../options/options.ts";
 import type { RecordSide } from "../types/serde.ts";
 
 /** The options of the serdes that use the schema registry. */

@@ -12,8 +12,8 @@ import {
 import { FeatureSet_FieldPresence } from "@bufbuild/protobuf/wkt";
 import { isDeeperThan, SchemaError, tooDeepError, valueDepthMax } from "@sordini/schemas/format";
 import { plainSpelling, refusesMisspellings } from "@sordini/schemas/spelling";
-import { findNonJson, isRecord, refuseChange } from "../json-text.ts";
-import { formatValue } from "../options.ts";
+import { findNonJson, isRecord, refuseChange } from "./json-text.ts";
+import { formatValue } from "../options/options.ts";
 
 type Properties = Readonly<Record<string, unknown>>;
 

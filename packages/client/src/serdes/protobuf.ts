@@ -19,7 +19,7 @@ import {
   selectMessage,
   writeIndexPath,
 } from "@sordini/schemas/protobuf";
-import { formatValue, invalid } from "../options.ts";
+import { formatValue, invalid } from "../options/options.ts";
 import type { Serde } from "../types/serde.ts";
 import { type LocalSchema, localSchema, parseLocal } from "./local-schema.ts";
 import { checkRegistryOptions, type ReferencedSchema, type RegistryOptions } from "./options.ts";

@@ -2,7 +2,7 @@
 // remove the undeclared fields from that input itself, and must not change what readers get.
 import { quoted } from "@sordini/base";
 import { SerializationError } from "../errors.ts";
-import { findDifference, hasSameContent } from "../json-text.ts";
+import { findDifference, hasSameContent } from "./json-text.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
 import { copyWith, type Path } from "./edited-copy.ts";
 import {

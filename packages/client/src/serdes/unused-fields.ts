@@ -1,7 +1,7 @@
 // A function that runs before a schema can rename, move or ignore the fields of its input, so the
 // schema's structure does not say which of them are needed. Only trying the function does.
 import { plainSpelling } from "@sordini/schemas/spelling";
-import { findDifference, hasToJson, isRecord, storedFormOf } from "../json-text.ts";
+import { findDifference, hasToJson, isRecord, storedFormOf } from "./json-text.ts";
 import { copyWith, type Path } from "./edited-copy.ts";
 
 /** A part of the input. */

@@ -1,6 +1,6 @@
 // The registry lets a schema gain an optional property only if it was closed. So a z.object is
 // registered as closed, and only its declared properties are written.
-import { isRecord } from "../json-text.ts";
+import { isRecord } from "./json-text.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
 
 /** The parts of a Zod 4 schema that are used here. Zod documents `_zod` for library authors. */

@@ -11,7 +11,7 @@ import { coordinatorCallMs, silentBrokerMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { faultOf, type Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import { abortable } from "../waiting.ts";
+import { abortable } from "../retries/waiting.ts";
 import { isRefusal } from "./failures.ts";
 
 export interface CoordinatorClientOptions {

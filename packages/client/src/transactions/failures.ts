@@ -5,7 +5,7 @@ import {
   SordiniError,
   TransactionAbortedError,
 } from "../errors.ts";
-import { isFatal } from "../fatal-errors.ts";
+import { isFatal } from "../retries/fatal-errors.ts";
 
 // Classifies the errors that a transactional producer can get, and explains them to the user.
 

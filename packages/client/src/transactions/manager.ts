@@ -3,12 +3,12 @@ import type { ProducerIdentity, TransactionResult } from "@sordini/model";
 import { apis } from "@sordini/wire";
 import { throwIfError } from "../cluster/coordinators.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
-import { warnIfUnexpected } from "../fatal-errors.ts";
+import { warnIfUnexpected } from "../retries/fatal-errors.ts";
 import { silentBrokerMs } from "../limits.ts";
-import { Notifier } from "../notifier.ts";
+import { Notifier } from "../retries/notifier.ts";
 import { faultOf } from "../runtime/guard.ts";
-import { Wait, type WaitReporter } from "../wait-reporter.ts";
-import { abortable, inSeconds, withinDeadline } from "../waiting.ts";
+import { Wait, type WaitReporter } from "../retries/wait-reporter.ts";
+import { abortable, inSeconds, withinDeadline } from "../retries/waiting.ts";
 import {
   type CoordinatorBroker,
   type CoordinatorClientOptions,

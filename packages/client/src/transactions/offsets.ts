@@ -9,7 +9,7 @@ import { splitIntoRequests, checkOffsetToCommit } from "../cluster/offset-commit
 import { isRealTopicId, withoutRecreated } from "../cluster/topic-ids.ts";
 import type { Response } from "../connection/request.ts";
 import { ConnectionError, errorOf, isUnknownTopic, SordiniError, TimeoutError } from "../errors.ts";
-import { checkArray, checkWellFormed, formatValue, invalid } from "../options.ts";
+import { checkArray, checkWellFormed, formatValue, invalid } from "../options/options.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
 import type { InputGuard, LoopInput } from "./aborted-input.ts";
 import { partitionsLost, throwIfReleased } from "./failures.ts";

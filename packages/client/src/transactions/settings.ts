@@ -1,13 +1,13 @@
 import { transactionalIdLengthMax } from "@sordini/base";
 import { transactionTimeoutMsDefault } from "../limits.ts";
-import * as is from "../option-schemas.ts";
+import * as is from "../options/option-schemas.ts";
 import {
   checkNumbers,
   checkTypes,
   invalid,
   producerSettings,
   type ProducerSettings,
-} from "../options.ts";
+} from "../options/options.ts";
 import type {
   ProducerOptions,
   TransactionalProducerOptions,

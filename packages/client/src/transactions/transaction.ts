@@ -7,14 +7,14 @@ import {
   TransactionAbortedError,
   TransactionOutcomeUnknownError,
 } from "../errors.ts";
-import { Notifier } from "../notifier.ts";
+import { Notifier } from "../retries/notifier.ts";
 import type { RecordProducer } from "../producer/producer.ts";
 import type { Consumer } from "../types/consumer.ts";
 import type { OffsetToCommit } from "../types/group.ts";
 import type { OnDelivery, RecordFor, RecordMetadata, SendOptions } from "../types/producer.ts";
 import type { Topic } from "../types/topic.ts";
 import type { Transaction } from "../types/transaction.ts";
-import { rejected } from "../waiting.ts";
+import { rejected } from "../retries/waiting.ts";
 import type { InputGuard } from "./aborted-input.ts";
 import { abortedError, invalidState } from "./failures.ts";
 import type { Ending, TransactionManager } from "./manager.ts";

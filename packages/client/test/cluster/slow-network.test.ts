@@ -1,7 +1,7 @@
 import { errorCode } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { expect, onTestFinished, test } from "vitest";
-import { ClusterClient } from "../../src/cluster-client.ts";
+import { ClusterClient } from "../../src/api/cluster-client.ts";
 import type { Admin } from "../../src/index.ts";
 import type { Sockets } from "../../src/runtime/sockets.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";

@@ -1,5 +1,5 @@
 import type { Timers } from "@sordini/base";
-import { ClusterClient } from "../../src/cluster-client.ts";
+import { ClusterClient } from "../../src/api/cluster-client.ts";
 import type { ClientOptions } from "../../src/index.ts";
 import { senderTickMs } from "../../src/limits.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";

@@ -14,7 +14,7 @@ import {
 import { Starts } from "../../src/group/starts.ts";
 import { Subscription } from "../../src/group/subscription.ts";
 import { Client, type ConsumerOptions, NonRetriableError } from "../../src/index.ts";
-import { consumerSettings } from "../../src/options.ts";
+import { consumerSettings } from "../../src/options/options.ts";
 import { FakeCluster, fakeTopicId } from "../fake/fake-cluster.ts";
 
 interface Stored {

@@ -9,7 +9,7 @@ import {
   type RequestHeader,
 } from "@sordini/wire";
 import { vi } from "vitest";
-import { ClusterClient } from "../../src/cluster-client.ts";
+import { ClusterClient } from "../../src/api/cluster-client.ts";
 import { type ClientApi, type ConsumerOptions, string } from "../../src/index.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";
 import type { Sockets } from "../../src/runtime/sockets.ts";

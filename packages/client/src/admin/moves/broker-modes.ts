@@ -1,5 +1,5 @@
 import { SordiniError } from "../../errors.ts";
-import { checkNodeId } from "../../options.ts";
+import { checkNodeId } from "../../options/options.ts";
 import type { BrokerDescription, BrokerMode } from "../../types/admin.ts";
 import type { LeadershipChange } from "../../types/move-admin.ts";
 import { brokerIn } from "../translate.ts";

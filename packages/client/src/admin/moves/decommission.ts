@@ -1,8 +1,8 @@
 import { isDown } from "@sordini/model/health";
 import { requireSordini } from "../../cluster/calls.ts";
 import { SordiniError } from "../../errors.ts";
-import * as is from "../../option-schemas.ts";
-import { checkTypes } from "../../options.ts";
+import * as is from "../../options/option-schemas.ts";
+import { checkTypes } from "../../options/options.ts";
 import type { BrokerDescription, QuorumDescription, QuorumReplica } from "../../types/admin.ts";
 import type {
   Decommission,
@@ -10,7 +10,7 @@ import type {
   DecommissionStep,
   MoveProgress,
 } from "../../types/move-admin.ts";
-import { abortable } from "../../waiting.ts";
+import { abortable } from "../../retries/waiting.ts";
 import { brokerOf } from "./broker-modes.ts";
 import type { MoveContext } from "./context.ts";
 import { drainBroker, drainProgress } from "./drain.ts";

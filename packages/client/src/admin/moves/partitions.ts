@@ -1,14 +1,14 @@
 import { partitionName, toTopicPartition } from "../../cluster/topic-partitions.ts";
 import { errorOfFailure } from "../../cluster/calls.ts";
 import { movesPerRequestMax } from "../../limits.ts";
-import * as is from "../../option-schemas.ts";
+import * as is from "../../options/option-schemas.ts";
 import {
   checkArray,
   checkNodeId,
   checkOptionNames,
   checkOptions,
   checkTypes,
-} from "../../options.ts";
+} from "../../options/options.ts";
 import type { ChangeOptions } from "../../types/change-options.ts";
 import type {
   MoveFilter,

@@ -1,8 +1,8 @@
 import { movePollMsMax, movePollMsMin, movePollMsDefault } from "../../limits.ts";
-import * as is from "../../option-schemas.ts";
-import { checkOptionNames, checkTypes } from "../../options.ts";
+import * as is from "../../options/option-schemas.ts";
+import { checkOptionNames, checkTypes } from "../../options/options.ts";
 import type { MoveProgress, MoveWaitOptions } from "../../types/move-admin.ts";
-import { abortable, pause } from "../../waiting.ts";
+import { abortable, pause } from "../../retries/waiting.ts";
 import type { MoveContext } from "./context.ts";
 import { OverallRate } from "./overall-rate.ts";
 

@@ -1,7 +1,7 @@
 import { apis } from "@sordini/wire";
 import { groupByTopic, indexByPartition, partitionName } from "../../cluster/topic-partitions.ts";
 import { SordiniError } from "../../errors.ts";
-import { invalid } from "../../options.ts";
+import { invalid } from "../../options/options.ts";
 import type { MoveOptions, ReplicaChange } from "../../types/move-admin.ts";
 import type { TopicPartition } from "../../types/topic.ts";
 import { describeCluster } from "../cluster.ts";

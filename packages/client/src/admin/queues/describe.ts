@@ -10,7 +10,7 @@ import {
 } from "../../cluster/topic-partitions.ts";
 import { errorOf, SordiniError } from "../../errors.ts";
 import { concurrentGroupsMax } from "../../limits.ts";
-import { checkOptionNames } from "../../options.ts";
+import { checkOptionNames } from "../../options/options.ts";
 import type {
   DescribeQueueOptions,
   QueueBacklog,

@@ -14,8 +14,8 @@ import { expandPartitions } from "../../cluster/topic-partitions.ts";
 import { SchedulerRoute } from "../../cluster/scheduler-route.ts";
 import { FetchedRecord } from "../../consumer/record.ts";
 import { errorOf, isDenial, TimeoutError, unlessDenied } from "../../errors.ts";
-import * as is from "../../option-schemas.ts";
-import { checkOptions, invalid } from "../../options.ts";
+import * as is from "../../options/option-schemas.ts";
+import { checkOptions, invalid } from "../../options/options.ts";
 import type {
   DeadJob,
   JobAdmin,
@@ -26,13 +26,7 @@ import type {
   ListJobsOptions,
   QueueName,
 } from "../../types/jobs.ts";
-import {
-  exactNameOf,
-  isPositionName,
-  onlyJob,
-  parseJobHandle,
-  toJobHandle,
-} from "../../job-names.ts";
+import { exactNameOf, isPositionName, onlyJob, parseJobHandle, toJobHandle } from "../job-names.ts";
 import type { Methods } from "../calls.ts";
 
 /** A page can take long, so unlike other reads it is not sent to a second broker meanwhile. */

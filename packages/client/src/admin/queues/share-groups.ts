@@ -11,8 +11,8 @@ import {
 } from "../../cluster/topic-partitions.ts";
 import type { Response } from "../../connection/request.ts";
 import { SordiniError } from "../../errors.ts";
-import * as is from "../../option-schemas.ts";
-import { checkArray, checkTypes } from "../../options.ts";
+import * as is from "../../options/option-schemas.ts";
+import { checkArray, checkTypes } from "../../options/options.ts";
 import type { Address } from "../../runtime/address.ts";
 import type { QueueWorker } from "../../types/queue-admin.ts";
 import type { TopicPartition } from "../../types/topic.ts";

@@ -19,8 +19,8 @@ import {
   TimeoutError,
   type Topic,
 } from "../../index.ts";
-import { checkNumbers } from "../../options.ts";
-import { inSeconds } from "../../waiting.ts";
+import { checkNumbers } from "../../options/options.ts";
+import { inSeconds } from "../../retries/waiting.ts";
 import { toMessage } from "./messages.ts";
 import {
   checkTransportOptions,

@@ -10,7 +10,7 @@ import {
   type ProducerOptions,
   type RunOptions,
 } from "../../index.ts";
-import { checkClientOptions, checkOptionNames, invalid } from "../../options.ts";
+import { checkClientOptions, checkOptionNames, invalid } from "../../options/options.ts";
 import {
   type FailureFields,
   handlerFailed,

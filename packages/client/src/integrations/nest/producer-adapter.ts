@@ -5,7 +5,7 @@ import type {
   RecordMetadata,
 } from "@nestjs/microservices/external/kafka.interface.js";
 import type { Client, Partitioner, Producer, Topic } from "../../index.ts";
-import { invalid } from "../../options.ts";
+import { invalid } from "../../options/options.ts";
 import { toRecord } from "./messages.ts";
 import type { TransportOptions } from "./options.ts";
 import { isTypedTopic, typedSidesOf, withoutTypedSides } from "./typed-topics.ts";

@@ -11,7 +11,7 @@ import {
   type TopicDefinition,
 } from "../../index.ts";
 import { maxProcessingMsDefault } from "../../limits.ts";
-import { checkNumbers, invalid } from "../../options.ts";
+import { checkNumbers, invalid } from "../../options/options.ts";
 import { ConsumerAdapter } from "./consumer-adapter.ts";
 import { toMessage } from "./messages.ts";
 import {

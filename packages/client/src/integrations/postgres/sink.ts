@@ -4,7 +4,7 @@ import { partitionName } from "../../cluster/topic-partitions.ts";
 import { checkOffset } from "../../consumer/start.ts";
 import { NonRetriableError, RetryAfter } from "../../errors.ts";
 import { maxProcessingMsDefault } from "../../limits.ts";
-import { checkHandler, formatValue, invalid } from "../../options.ts";
+import { checkHandler, formatValue, invalid } from "../../options/options.ts";
 import type { ClientApi } from "../../types/client.ts";
 import type { PartitionPosition } from "../../types/consumer.ts";
 import { findStarts } from "./starts.ts";

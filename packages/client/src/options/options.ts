@@ -1,7 +1,7 @@
 import { quoted, recordBatchBytesMax } from "@sordini/base";
 import { compressionCodecs } from "@sordini/records";
 import * as v from "valibot";
-import { SordiniError } from "./errors.ts";
+import { SordiniError } from "../errors.ts";
 import {
   batchBytesDefault,
   batchBytesMax,
@@ -13,15 +13,15 @@ import {
   fetchWaitMsDefault,
   requestBytesDefault,
   topicTimeoutMsDefault,
-} from "./limits.ts";
+} from "../limits.ts";
 import { adviceOnOption, suggestOption } from "./option-hints.ts";
 import * as is from "./option-schemas.ts";
 import type { CopyReader } from "@sordini/model";
-import type { ClientOptions } from "./types/client.ts";
-import type { TopicDefinition } from "./types/topic.ts";
-import type { OutOfRangePolicy, PartitionPosition, ConsumerOptions } from "./types/consumer.ts";
-import type { GroupOptions } from "./types/group.ts";
-import type { Acks, CloseOptions, Partitioner, ProducerOptions } from "./types/producer.ts";
+import type { ClientOptions } from "../types/client.ts";
+import type { TopicDefinition } from "../types/topic.ts";
+import type { OutOfRangePolicy, PartitionPosition, ConsumerOptions } from "../types/consumer.ts";
+import type { GroupOptions } from "../types/group.ts";
+import type { Acks, CloseOptions, Partitioner, ProducerOptions } from "../types/producer.ts";
 
 // Validates options and applies their defaults. An invalid option throws a SordiniError that states
 // the option, its value and the allowed values.

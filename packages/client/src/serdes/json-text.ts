@@ -1,7 +1,7 @@
 // JSON.stringify and JSON.parse change some values silently. These functions report them instead.
 import { bounded, quoted } from "@sordini/base";
 import { jsonDepthMax } from "@sordini/schemas/format";
-import { SerializationError } from "./errors.ts";
+import { SerializationError } from "../errors.ts";
 import { stringifyWithBigints } from "./json-bigints.ts";
 import { findLargeNumbers, isLargeNumber } from "./json-numbers.ts";
 

@@ -1,8 +1,8 @@
 // Decides which errors end a running consumer, queue worker or Streams app. They retry all others.
 
 import type { Millis } from "@sordini/base";
-import { type ErrorCode, SordiniError, TransactionAbortedError } from "./errors.ts";
-import type { Runtime } from "./runtime/runtime.ts";
+import { type ErrorCode, SordiniError, TransactionAbortedError } from "../errors.ts";
+import type { Runtime } from "../runtime/runtime.ts";
 
 /** The errors that need a person, by reason. A test compares docs/sdk/errors.md with this list. */
 export const fatalErrors = {

@@ -1,9 +1,9 @@
 import { ClusterClient } from "./cluster-client.ts";
-import { connectTimeoutMsDefault } from "./limits.ts";
-import { checkClientOptions } from "./options.ts";
-import { systemRuntime } from "./runtime/system-runtime.ts";
-import { checkRegistryOptions, securityOf } from "./security-options.ts";
-import type { ClientOptions } from "./types/client.ts";
+import { connectTimeoutMsDefault } from "../limits.ts";
+import { checkClientOptions } from "../options/options.ts";
+import { systemRuntime } from "../runtime/system-runtime.ts";
+import { checkRegistryOptions, securityOf } from "../options/security-options.ts";
+import type { ClientOptions } from "../types/client.ts";
 
 /**
  * The entry point of the SDK. A client opens connections on first use. Its producers, consumers and

@@ -1,9 +1,9 @@
 import { type ClientSecurity, ConnectError } from "@sordini/security";
 import * as is from "./option-schemas.ts";
 import { checkOptionNames, checkTypes, formatValue, invalid } from "./options.ts";
-import type { ClientOptions } from "./types/client.ts";
-import type { SchemaRegistryOptions } from "./types/schema-registry.ts";
-import type { SaslOptions, TlsOptions } from "./types/security.ts";
+import type { ClientOptions } from "../types/client.ts";
+import type { SchemaRegistryOptions } from "../types/schema-registry.ts";
+import type { SaslOptions, TlsOptions } from "../types/security.ts";
 
 // Validates the `tls` and `sasl` options. Unlike other options, a value that may be a secret is
 // never quoted in an error.

@@ -1,9 +1,9 @@
 import { type Clock, formatEndpoint } from "@sordini/base";
-import { outageAfterMs, waitingAgainMs } from "./limits.ts";
-import type { Address } from "./runtime/address.ts";
+import { outageAfterMs, waitingAgainMs } from "../limits.ts";
+import type { Address } from "../runtime/address.ts";
 import { formatValue, invalid } from "./options.ts";
-import type { Runtime } from "./runtime/runtime.ts";
-import type { ClientLogger, LogMethod } from "./types/diagnostics.ts";
+import type { Runtime } from "../runtime/runtime.ts";
+import type { ClientLogger, LogMethod } from "../types/diagnostics.ts";
 
 const levels = ["debug", "info", "warn"] as const;
 const printedWaitIntervalMs = 60_000;

@@ -1,5 +1,5 @@
-import { outageAfterMs } from "./limits.ts";
-import type { Probe } from "./types/probe.ts";
+import { outageAfterMs } from "../limits.ts";
+import type { Probe } from "../types/probe.ts";
 import type { Wait } from "./wait-reporter.ts";
 import { inSeconds } from "./waiting.ts";
 

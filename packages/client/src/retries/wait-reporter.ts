@@ -1,7 +1,7 @@
 import type { Clock, Millis, Timer } from "@sordini/base";
-import type { SordiniError } from "./errors.ts";
-import { waitingAfterMs, waitingAgainMs } from "./limits.ts";
-import type { Runtime, Waiting } from "./runtime/runtime.ts";
+import type { SordiniError } from "../errors.ts";
+import { waitingAfterMs, waitingAgainMs } from "../limits.ts";
+import type { Runtime, Waiting } from "../runtime/runtime.ts";
 import { inSeconds } from "./waiting.ts";
 
 /** What is awaited: a partition, a topic (`partition` is null) or any broker (both are null). */

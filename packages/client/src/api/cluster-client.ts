@@ -1,12 +1,12 @@
 import { BoundedMap, requestTimeoutMsDefault } from "@sordini/base";
 import { defaultQueueGroup } from "@sordini/model";
-import { parseBootstrap } from "./runtime/address.ts";
-import { Brokers } from "./cluster/brokers.ts";
-import { Connections } from "./cluster/connections.ts";
-import { Metadata } from "./cluster/metadata.ts";
-import type { LeadersContext } from "./cluster/leader-calls.ts";
-import { SordiniError } from "./errors.ts";
-import { groupSettings } from "./group/settings.ts";
+import { parseBootstrap } from "../runtime/address.ts";
+import { Brokers } from "../cluster/brokers.ts";
+import { Connections } from "../cluster/connections.ts";
+import { Metadata } from "../cluster/metadata.ts";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { SordiniError } from "../errors.ts";
+import { groupSettings } from "../group/settings.ts";
 import {
   clientIdDefault,
   requestTimeoutMsMax,
@@ -15,39 +15,39 @@ import {
   metadataMaxAgeMsDefault,
   scheduledTopicsMax,
   topicTimeoutMsDefault,
-} from "./limits.ts";
-import { lazyAdmin } from "./lazy-admin.ts";
-import { guardedLogger, waitWarnings, warnUser } from "./logger.ts";
+} from "../limits.ts";
+import { lazyAdmin } from "../admin/lazy-admin.ts";
+import { guardedLogger, waitWarnings, warnUser } from "../options/logger.ts";
 import {
   checkNumbers,
   closeTimeoutMs,
   consumerSettings,
   producerSettings,
   type ProducerSettings,
-} from "./options.ts";
-import { Preparations } from "./preparation/preparations.ts";
-import type { ClusterContext } from "./producer/accumulator.ts";
-import { RecordProducer } from "./producer/producer.ts";
-import { ProducerPool } from "./producer/producer-pool.ts";
-import { type ClientQueues, JobQueue } from "./queue/job-queue.ts";
-import { TopicMarks } from "./queue/topic-marks.ts";
-import { ScheduledRecords } from "./queue/scheduled.ts";
-import { checkQueue } from "./queue/settings.ts";
+} from "../options/options.ts";
+import { Preparations } from "../preparation/preparations.ts";
+import type { ClusterContext } from "../producer/accumulator.ts";
+import { RecordProducer } from "../producer/producer.ts";
+import { ProducerPool } from "../producer/producer-pool.ts";
+import { type ClientQueues, JobQueue } from "../queue/job-queue.ts";
+import { TopicMarks } from "../queue/topic-marks.ts";
+import { ScheduledRecords } from "../queue/scheduled.ts";
+import { checkQueue } from "../queue/settings.ts";
 import { type CodecContext, decodeRecord, encodeRecord } from "./record-codec.ts";
-import { copyReaderOf } from "./consumer/redriven-copies.ts";
+import { copyReaderOf } from "../consumer/redriven-copies.ts";
 import { RecordConsumer } from "./record-consumer.ts";
-import { createSchemaRegistry } from "./registry/schema-registry.ts";
-import { Deadline } from "./runtime/deadline.ts";
-import type { Runtime } from "./runtime/runtime.ts";
-import { TransactionalRecordProducer } from "./transactions/producer.ts";
+import { createSchemaRegistry } from "../registry/schema-registry.ts";
+import { Deadline } from "../runtime/deadline.ts";
+import type { Runtime } from "../runtime/runtime.ts";
+import { TransactionalRecordProducer } from "../transactions/producer.ts";
 import {
   isTransactional,
   type TransactionalSettings,
   transactionalSettings,
-} from "./transactions/settings.ts";
-import type { Admin } from "./types/admin.ts";
-import type { ClientApi, ClientOptions } from "./types/client.ts";
-import type { Consumer, ConsumerOptions } from "./types/consumer.ts";
+} from "../transactions/settings.ts";
+import type { Admin } from "../types/admin.ts";
+import type { ClientApi, ClientOptions } from "../types/client.ts";
+import type { Consumer, ConsumerOptions } from "../types/consumer.ts";
 import type {
   CloseOptions,
   OutgoingRecord,
@@ -56,11 +56,11 @@ import type {
   RecordFor,
   SendOptions,
   TransactionalProducerOptions,
-} from "./types/producer.ts";
-import type { Queue, QueueOptions } from "./types/queue.ts";
-import type { Topic } from "./types/topic.ts";
-import type { SchemaRegistry } from "./types/schema-registry.ts";
-import type { TransactionalProducer } from "./types/transaction.ts";
+} from "../types/producer.ts";
+import type { Queue, QueueOptions } from "../types/queue.ts";
+import type { Topic } from "../types/topic.ts";
+import type { SchemaRegistry } from "../types/schema-registry.ts";
+import type { TransactionalProducer } from "../types/transaction.ts";
 
 /**
  * The client, independent of its runtime. `Client` supplies the system clock and TCP, and the

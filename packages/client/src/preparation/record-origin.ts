@@ -3,7 +3,7 @@
 // (docs/design/sdk.md#forwarded-records).
 
 import { utf8Encode } from "@sordini/base";
-import type { Bytes } from "./types/serde.ts";
+import type { Bytes } from "../types/serde.ts";
 
 /** The key of a consumed record's origin. It is registered, because a process may have two SDKs. */
 export const originKey = Symbol.for("sordini.origin");

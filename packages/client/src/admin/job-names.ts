@@ -1,8 +1,8 @@
 // A job's id never changes, but brokers find a job by its location, which does.
 
 import { quoted } from "@sordini/base";
-import { SordiniError } from "./errors.ts";
-import type { ListedJob } from "./types/jobs.ts";
+import { SordiniError } from "../errors.ts";
+import type { ListedJob } from "../types/jobs.ts";
 
 /** A location as `formatJobId` writes it, and the id of the topic that it refers to, if known. */
 export interface JobAddress {

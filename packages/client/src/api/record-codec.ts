@@ -1,19 +1,23 @@
 // Implements `client.encode` and `client.decode` with the steps of a producer and of a consumer.
 import { utf8DecodeEscaped } from "@sordini/base";
 import type { RecordContent } from "@sordini/records";
-import type { Metadata } from "./cluster/metadata.ts";
-import { findPartitionCount } from "./cluster/partition-count.ts";
-import { BatchDecoders } from "./consumer/batch-decoders.ts";
-import { SerializationError } from "./errors.ts";
-import { checkSerdes } from "./options.ts";
-import type { Preparations } from "./preparation/preparations.ts";
-import type { PreparationWait } from "./preparation/prepared.ts";
-import { type AnyRecord, contentOf, copyOf, nameOf } from "./producer/content.ts";
-import { forwardedPartitionOf, hasSameKey, partitionOriginOf } from "./record-origin.ts";
-import type { OutgoingRecord } from "./types/producer.ts";
-import type { Bytes, RecordSide } from "./types/serde.ts";
-import type { ReceivedKey, ReceivedValue, Topic, TopicDefinition } from "./types/topic.ts";
-import { Wait } from "./wait-reporter.ts";
+import type { Metadata } from "../cluster/metadata.ts";
+import { findPartitionCount } from "../cluster/partition-count.ts";
+import { BatchDecoders } from "../consumer/batch-decoders.ts";
+import { SerializationError } from "../errors.ts";
+import { checkSerdes } from "../options/options.ts";
+import type { Preparations } from "../preparation/preparations.ts";
+import type { PreparationWait } from "../preparation/prepared.ts";
+import { type AnyRecord, contentOf, copyOf, nameOf } from "../producer/content.ts";
+import {
+  forwardedPartitionOf,
+  hasSameKey,
+  partitionOriginOf,
+} from "../preparation/record-origin.ts";
+import type { OutgoingRecord } from "../types/producer.ts";
+import type { Bytes, RecordSide } from "../types/serde.ts";
+import type { ReceivedKey, ReceivedValue, Topic, TopicDefinition } from "../types/topic.ts";
+import { Wait } from "../retries/wait-reporter.ts";
 
 export interface CodecContext extends Pick<PreparationWait, "runtime" | "signal" | "timeoutMs"> {
   readonly preparations: Preparations;

@@ -1,7 +1,7 @@
 import { type DelayRange, retry } from "@sordini/base";
-import { ConnectionError, SordiniError, TimeoutError } from "./errors.ts";
-import { Deadline } from "./runtime/deadline.ts";
-import type { Runtime } from "./runtime/runtime.ts";
+import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
+import { Deadline } from "../runtime/deadline.ts";
+import type { Runtime } from "../runtime/runtime.ts";
 
 interface RetryContext {
   readonly runtime: Pick<Runtime, "clock" | "timers" | "rng">;

@@ -1,7 +1,7 @@
 import { utf8DecodeExact } from "@sordini/base";
 import { isDeeperThan, isStackOverflow, nestingDepthMax } from "@sordini/schemas/format";
 import { readFrame } from "@sordini/schemas/wire";
-import { SerializationError } from "./errors.ts";
+import { SerializationError } from "../errors.ts";
 import { stringifyWithBigints } from "./json-bigints.ts";
 import {
   findChangedType,
@@ -17,12 +17,12 @@ import {
   refuseRounding,
   restoreBigints,
 } from "./json-text.ts";
-import { loneSurrogateProblem } from "./options.ts";
-import { type SchemaRunner, withDefaults } from "./serdes/defaults.ts";
-import { isArkType } from "./serdes/structure.ts";
-import { refuseChangedKey, undeclaredFieldsOf, withoutFields } from "./serdes/undeclared.ts";
-import type { ParsedJson, Serde } from "./types/serde.ts";
-import type { SchemaIssue, SchemaResult, StandardSchema } from "./types/standard-schema.ts";
+import { loneSurrogateProblem } from "../options/options.ts";
+import { type SchemaRunner, withDefaults } from "./defaults.ts";
+import { isArkType } from "./structure.ts";
+import { refuseChangedKey, undeclaredFieldsOf, withoutFields } from "./undeclared.ts";
+import type { ParsedJson, Serde } from "../types/serde.ts";
+import type { SchemaIssue, SchemaResult, StandardSchema } from "../types/standard-schema.ts";
 import { deleteUnknownKeys } from "./unknown-keys.ts";
 
 /**
@@ -152,7 +152,7 @@ function jsonTextOf(bytes: Uint8Array): string {
   if (readFrame(bytes) === null) return string.deserialize(bytes);
   throw new SerializationError(
     "invalid JSON: it seems to start with a schema id, which json() cannot read. " +
-      'Use jsonSchema(schema) from "@sordini/client/json-schema", or the avro or protobuf serde.',
+      'Use jsonSchema(schema) from "./json-schema.ts", or the avro or protobuf serde.',
   );
 }
 

@@ -1,9 +1,9 @@
 import { backoffMs, type Rng, sleep, withJitter } from "@sordini/base";
-import { retriedPartitionsPerMs, bulkRetryDelayMsMax } from "./limits.ts";
-import type { Runtime } from "./runtime/runtime.ts";
+import { retriedPartitionsPerMs, bulkRetryDelayMsMax } from "../limits.ts";
+import type { Runtime } from "../runtime/runtime.ts";
 
 export { abortable, withJitter } from "@sordini/base";
-export { withinDeadline } from "./runtime/deadline.ts";
+export { withinDeadline } from "../runtime/deadline.ts";
 
 // Helpers for backoff, timeouts and abort signals.
 

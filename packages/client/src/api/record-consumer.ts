@@ -1,20 +1,20 @@
-import { uniquePartitions } from "./cluster/leader-calls.ts";
-import { listOffsets, offsetKinds, timestampOf } from "./cluster/offsets.ts";
-import { toTopicPartition } from "./cluster/topic-partitions.ts";
-import type { AssignedPartition } from "./consumer/assigned-partition.ts";
-import { BatchIteration, type IterationContext } from "./consumer/batch-iteration.ts";
-import { moveWarnings } from "./consumer/move-warnings.ts";
-import { NamedPartitions } from "./consumer/named-partitions.ts";
-import type { FetchedRecord } from "./consumer/record.ts";
-import { RecordIteration } from "./consumer/record-iteration.ts";
-import { checkOffset, isPartitionSource } from "./consumer/start.ts";
-import { SordiniError, TimeoutError } from "./errors.ts";
-import type { ActiveWork } from "./group/active-work.ts";
-import { groupLoop } from "./group/group-loop.ts";
-import { Membership, type MembershipOptions } from "./group/membership.ts";
-import { type GroupSettings, needsGroup } from "./group/settings.ts";
-import { fetchCommitted } from "./group/committed-offsets.ts";
-import { Subscription } from "./group/subscription.ts";
+import { uniquePartitions } from "../cluster/leader-calls.ts";
+import { listOffsets, offsetKinds, timestampOf } from "../cluster/offsets.ts";
+import { toTopicPartition } from "../cluster/topic-partitions.ts";
+import type { AssignedPartition } from "../consumer/assigned-partition.ts";
+import { BatchIteration, type IterationContext } from "../consumer/batch-iteration.ts";
+import { moveWarnings } from "../consumer/move-warnings.ts";
+import { NamedPartitions } from "../consumer/named-partitions.ts";
+import type { FetchedRecord } from "../consumer/record.ts";
+import { RecordIteration } from "../consumer/record-iteration.ts";
+import { checkOffset, isPartitionSource } from "../consumer/start.ts";
+import { SordiniError, TimeoutError } from "../errors.ts";
+import type { ActiveWork } from "../group/active-work.ts";
+import { groupLoop } from "../group/group-loop.ts";
+import { Membership, type MembershipOptions } from "../group/membership.ts";
+import { type GroupSettings, needsGroup } from "../group/settings.ts";
+import { fetchCommitted } from "../group/committed-offsets.ts";
+import { Subscription } from "../group/subscription.ts";
 import {
   checkArray,
   checkHandler,
@@ -24,16 +24,16 @@ import {
   checkSerdes,
   checkOptionNames,
   formatValue,
-} from "./options.ts";
-import { deadLetterOptions, DeadLetters } from "./run/dead-letters.ts";
-import { ExactlyOnce } from "./run/exactly-once.ts";
-import { AtLeastOnce } from "./run/processor.ts";
-import { Runner } from "./run/runner.ts";
-import { batchRunSettings, exactlyOnceSettings, runSettings } from "./run/settings.ts";
-import type { LoopInput } from "./transactions/aborted-input.ts";
-import { type GroupOffsets, groupOffsetsOf, type OffsetSource } from "./transactions/offsets.ts";
-import type { TransactionalRecordProducer } from "./transactions/producer.ts";
-import { isTransactional, type TransactionalSettings } from "./transactions/settings.ts";
+} from "../options/options.ts";
+import { deadLetterOptions, DeadLetters } from "../run/dead-letters.ts";
+import { ExactlyOnce } from "../run/exactly-once.ts";
+import { AtLeastOnce } from "../run/processor.ts";
+import { Runner } from "../run/runner.ts";
+import { batchRunSettings, exactlyOnceSettings, runSettings } from "../run/settings.ts";
+import type { LoopInput } from "../transactions/aborted-input.ts";
+import { type GroupOffsets, groupOffsetsOf, type OffsetSource } from "../transactions/offsets.ts";
+import type { TransactionalRecordProducer } from "../transactions/producer.ts";
+import { isTransactional, type TransactionalSettings } from "../transactions/settings.ts";
 import type {
   ConsumedBatch,
   Consumer,
@@ -43,7 +43,7 @@ import type {
   Source,
   Sources,
   StartPosition,
-} from "./types/consumer.ts";
+} from "../types/consumer.ts";
 import type {
   BatchRunOptions,
   ConsumerOffset,
@@ -53,13 +53,13 @@ import type {
   PartitionRecords,
   RunOptions,
   TransactionalHandler,
-} from "./types/group.ts";
-import type { CloseOptions, Producer, ProducerOptions } from "./types/producer.ts";
-import type { Topic, TopicPartition } from "./types/topic.ts";
-import { abortable, inSeconds, withinDeadline } from "./waiting.ts";
-import { lagTimeoutMs } from "./limits.ts";
-import { notAlive, notReady, probeContact } from "./probe.ts";
-import type { Probe } from "./types/probe.ts";
+} from "../types/group.ts";
+import type { CloseOptions, Producer, ProducerOptions } from "../types/producer.ts";
+import type { Topic, TopicPartition } from "../types/topic.ts";
+import { abortable, inSeconds, withinDeadline } from "../retries/waiting.ts";
+import { lagTimeoutMs } from "../limits.ts";
+import { notAlive, notReady, probeContact } from "../retries/probe.ts";
+import type { Probe } from "../types/probe.ts";
 
 export interface ConsumerContext extends Omit<IterationContext, "provider" | "signal" | "onEnd"> {
   readonly group: GroupSettings | null;

@@ -1,14 +1,14 @@
-import type * as adminModule from "./admin/admin.ts";
-import type { LeadersContext } from "./cluster/leader-calls.ts";
-import { adminMethodNames } from "./generated/calls.ts";
-import type { Admin } from "./types/admin.ts";
+import type * as adminModule from "./admin.ts";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { adminMethodNames } from "../generated/calls.ts";
+import type { Admin } from "../types/admin.ts";
 
 /** Null until `loadAdmin` has finished. */
 let loaded: typeof adminModule | null = null;
 
 /** Loads the admin's code. The simulator calls it in advance, because an import takes real time. */
 export async function loadAdmin(): Promise<typeof adminModule> {
-  loaded = await import("./admin/admin.ts");
+  loaded = await import("./admin.ts");
   return loaded;
 }
 
