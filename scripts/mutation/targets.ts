@@ -40,7 +40,7 @@ export const targets: readonly Target[] = [
     percentMin: 90,
   },
   {
-    file: "broker/src/partition/log-reporter.ts",
+    file: "broker/src/lifecycle/log-reporter.ts",
     tests: ["broker/test/log-reporter.test.ts"],
     percentMin: 90,
   },
@@ -114,7 +114,7 @@ export const targets: readonly Target[] = [
     percentMin: 80,
   },
   {
-    file: "broker/src/retention-hold.ts",
+    file: "broker/src/ports/retention-hold.ts",
     tests: ["broker/test/waiting-rules.test.ts", "broker/test/waiting-retention.test.ts"],
     percentMin: 75,
   },

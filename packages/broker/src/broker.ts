@@ -18,7 +18,7 @@ import {
 import type { LogDirectoryEvents, PartitionLog } from "@sordini/storage";
 import type { MetadataView } from "./api.ts";
 import type { BrokerOptions } from "./broker-options.ts";
-import { emptyColdLog } from "./cold-log.ts";
+import { emptyColdLog } from "./replicas/cold-log.ts";
 import { type Components, createComponents } from "./components.ts";
 import { ControllerSession } from "./controller/controller-session.ts";
 import { MetadataFeed } from "./controller/metadata-feed.ts";
@@ -36,18 +36,18 @@ import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { LogCleaner } from "./maintenance/log-cleaner.ts";
 import { LogQuarantine } from "./maintenance/log-quarantine.ts";
 import { LogScrubber } from "./maintenance/log-scrubber.ts";
-import { PartitionManager } from "./partition/partition-manager.ts";
+import { PartitionManager } from "./lifecycle/partition-manager.ts";
 import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
-import type { CallPeer, PeerCallTable } from "./peer-calls.ts";
-import type { ReplicaHosts } from "./partition/change-role.ts";
+import type { CallPeer, PeerCallTable } from "./ports/peer-calls.ts";
+import type { ReplicaHosts } from "./lifecycle/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
-import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
+import type { ReplicationHello, SenderEvents, SenderStream } from "./ports/replication-stream.ts";
 import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
 import { WaitingRetention } from "./retention/waiting-retention.ts";
 import { BrokerStatistics } from "./statistics/broker-statistics.ts";
-import type { CalleeEvents, CalleeStream, PeerHello } from "./peer-stream.ts";
+import type { CalleeEvents, CalleeStream, PeerHello } from "./ports/peer-stream.ts";
 import type { TransactionsApi } from "./transactions/api.ts";
 
 /** Creates a feature on top of a broker's core. It must not do I/O before `start`. */

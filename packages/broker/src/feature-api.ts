@@ -1,7 +1,7 @@
 // This is "@sordini/broker/feature": all that a feature in another package may use of the core
 // (docs/design/requests.md#features).
 
-export { abortedTransactionOf, groupByProducer } from "./aborted-transactions.ts";
+export { abortedTransactionOf, groupByProducer } from "./replicas/aborted-transactions.ts";
 export {
   type Call,
   type Caller,
@@ -27,7 +27,7 @@ export {
   type ColdLog,
   downloading,
   type FetchedEpoch,
-} from "./cold-log.ts";
+} from "./replicas/cold-log.ts";
 export type { Components } from "./components.ts";
 export { Backoff } from "./controller/backoff.ts";
 export { ClusterClock } from "./controller/cluster-clock.ts";
@@ -48,7 +48,7 @@ export type { GroupsApi } from "./groups/api.ts";
 export type { Groups } from "./groups/groups.ts";
 export { offsetsTopic } from "./groups/offsets-topic.ts";
 export type { LoadedShareState, ShareStateStore } from "./groups/share-state-store.ts";
-export { type HealthScope, sampleItems } from "./health-source.ts";
+export { type HealthScope, sampleItems } from "./ports/health-source.ts";
 export {
   bytesPerCost,
   coldWaitMs,
@@ -76,7 +76,7 @@ export {
   peerMethod,
   quantity,
   serving,
-} from "./peer-calls.ts";
+} from "./ports/peer-calls.ts";
 export type { ProducePath } from "./produce/produce.ts";
 export { type Budgets, createStateBudget } from "./quotas/budgets.ts";
 export { CommitHold } from "./replicas/commit-hold.ts";
@@ -126,6 +126,6 @@ export {
   noHolds,
   type QueueHold,
   type RetentionHolds,
-} from "./retention-hold.ts";
+} from "./ports/retention-hold.ts";
 export type { TransactionCoordinator } from "./transactions/coordinator.ts";
 export { transactionStateTopic } from "./transactions/state-topic.ts";

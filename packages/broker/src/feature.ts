@@ -1,14 +1,14 @@
 import type { Budget } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import type { ObjectEntries } from "valibot";
-import type { ColdLog, ColdSpan } from "./cold-log.ts";
+import type { ColdLog, ColdSpan } from "./replicas/cold-log.ts";
 import type { MetadataChange } from "./controller/metadata-feed.ts";
-import type { ClusterHealthSource, HealthSource } from "./health-source.ts";
-import type { PeerCallRow } from "./peer-calls.ts";
+import type { ClusterHealthSource, HealthSource } from "./ports/health-source.ts";
+import type { PeerCallRow } from "./ports/peer-calls.ts";
 import type { LeaderReplica } from "./replicas/leader-replica.ts";
 import type { Partition } from "./replicas/partition.ts";
 import type { OperationSet } from "./requests/operation.ts";
-import type { QueueHold } from "./retention-hold.ts";
+import type { QueueHold } from "./ports/retention-hold.ts";
 
 export type ReportedBudget = Pick<Budget, "used" | "total" | "usedByPrincipal" | "portionOf">;
 

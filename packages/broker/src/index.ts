@@ -5,25 +5,25 @@ export * from "./admission/caller.ts";
 export { admitCommand, controllerCommandLimits } from "./admission/admin-commands.ts";
 export type { Pause } from "./admission/large-requests.ts";
 export type { Backlog } from "./fetch/backlogs.ts";
-export type * from "./meter.ts";
-export type * from "./ports.ts";
-export { type EncodedCall, PeerCallTable, serving } from "./peer-calls.ts";
-export { encodeBody } from "./peer-codec.ts";
+export type * from "./ports/meter.ts";
+export type * from "./ports/ports.ts";
+export { type EncodedCall, PeerCallTable, serving } from "./ports/peer-calls.ts";
+export { encodeBody } from "./ports/peer-codec.ts";
 export { Throttle } from "./quotas/throttle.ts";
 export * from "./limits.ts";
 export type * from "./groups/api.ts";
 export type { OpenSchemaRegistry } from "./schemas/api.ts";
 export type * from "./transactions/api.ts";
 export type { TransactionDescription } from "@sordini/coordinators/transactions";
-export type * from "./transaction-ports.ts";
-export type * from "./peer-stream.ts";
+export type * from "./ports/transaction-ports.ts";
+export type * from "./ports/peer-stream.ts";
 export { transactionStateTopic } from "./transactions/state-topic.ts";
 export { excludeInternalTopics } from "./groups/internal-topic-patterns.ts";
 export { offsetsTopic } from "./groups/offsets-topic.ts";
 export { coordinatorPartitionOf } from "@sordini/base";
 export type { ReplicaView } from "./replicas/partition.ts";
 export type { MoveProgress, MoveWait, ReplicaProgress } from "@sordini/model/calls";
-export * from "./replication-stream.ts";
+export * from "./ports/replication-stream.ts";
 export { logConfigOf } from "./maintenance/replica-logs.ts";
 export { CredentialStore } from "./controller/credential-store.ts";
 export { AclAuthorizer, type AclSettings } from "./requests/acl-authorizer.ts";
@@ -75,4 +75,4 @@ export { checkRepeats } from "./admission/repeats.ts";
 export {
   NodeQuarantine,
   type QuarantineEntry,
-} from "./node-quarantine.ts";
+} from "./health/node-quarantine.ts";

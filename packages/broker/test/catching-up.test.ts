@@ -2,10 +2,10 @@ import { backgroundOf } from "@sordini/base";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { catchUpChunkBytes, catchUpWindowBytes } from "../src/limits.ts";
 import type { Followers } from "../src/replicas/followers.ts";
-import { CatchUpQueue } from "../src/replicate/catch-up-queue.ts";
-import type { ReplicationThrottle } from "../src/replicate/replication-throttle.ts";
-import { DeferredPushes } from "../src/replicate/deferred-pushes.ts";
-import type { ReplicaPush } from "../src/replication-stream.ts";
+import { CatchUpQueue } from "../src/push/catch-up-queue.ts";
+import type { ReplicationThrottle } from "../src/push/replication-throttle.ts";
+import { DeferredPushes } from "../src/push/deferred-pushes.ts";
+import type { ReplicaPush } from "../src/ports/replication-stream.ts";
 import { TestCluster } from "./cluster.ts";
 import { Mover } from "./moving-cluster.ts";
 

@@ -20,7 +20,7 @@ import { Broker, type BrokerSetup } from "../src/broker.ts";
 import { logConfigOf } from "../src/maintenance/replica-logs.ts";
 import type { RequestObserver } from "../src/requests/pipeline.ts";
 import { callerAt, TestClient } from "./client.ts";
-import { NodeQuarantine } from "../src/node-quarantine.ts";
+import { NodeQuarantine } from "../src/health/node-quarantine.ts";
 import { MemoryNetwork, replicationListener } from "./memory-network.ts";
 import { ScriptedController } from "./scripted-controller.ts";
 import { MemoryLog, VirtualTime } from "./virtual-time.ts";

@@ -3,7 +3,7 @@ import type { AdminCommand, CommandReply, LeaderCommand, Redirect } from "@sordi
 import { describe, expect, test } from "vitest";
 import { ActiveController } from "../src/controller/active-controller.ts";
 import { ControllerClient } from "../src/controller/controller-client.ts";
-import type { Peers } from "../src/ports.ts";
+import type { Peers } from "../src/ports/ports.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 type Command = AdminCommand | LeaderCommand;

@@ -3,7 +3,7 @@ import * as v from "valibot";
 import { expect, test } from "vitest";
 import type { ClusterView } from "../src/controller/cluster-view.ts";
 import { readControllerReports } from "../src/health/controller-reports.ts";
-import type { CallPeer } from "../src/peer-calls.ts";
+import type { CallPeer } from "../src/ports/peer-calls.ts";
 
 test("a controller of 1.0.0-rc.3 reports its certificates, and no risky setting", async () => {
   const expiringCertificates = [

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { assignmentOf } from "../src/partition/change-role.ts";
+import { assignmentOf } from "../src/lifecycle/change-role.ts";
 import { TestCluster } from "./cluster.ts";
 import { raiseEpochs, restartWithRaisedEpochs } from "./epoch-jumps.ts";
 import { Mover } from "./moving-cluster.ts";

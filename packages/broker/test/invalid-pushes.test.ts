@@ -1,4 +1,4 @@
-import type { ReplicaPush, ReceiverEvents } from "../src/replication-stream.ts";
+import type { ReplicaPush, ReceiverEvents } from "../src/ports/replication-stream.ts";
 import { errorName, MalformedError } from "@sordini/base";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

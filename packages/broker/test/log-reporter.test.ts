@@ -7,7 +7,7 @@ import {
   LogReporter,
   type LogReporterOptions,
   summarizeLog,
-} from "../src/partition/log-reporter.ts";
+} from "../src/lifecycle/log-reporter.ts";
 import type { Partition } from "../src/replicas/partition.ts";
 import { PartitionTable } from "../src/replicas/partition-table.ts";
 import { TestCluster } from "./cluster.ts";

@@ -5,18 +5,18 @@ import type {
   ReplicationHello,
   ReceiverEvents,
   ReceiverStream,
-} from "../src/replication-stream.ts";
+} from "../src/ports/replication-stream.ts";
 import { failure, isFailure, type NodeId } from "@sordini/base";
 import type { CommandReply, QuorumDescription, Redirect, Registration } from "@sordini/metadata";
 import type { Broker } from "../src/broker.ts";
-import type { ControllerSessionStream, Peers, SessionEvents } from "../src/ports.ts";
+import type { ControllerSessionStream, Peers, SessionEvents } from "../src/ports/ports.ts";
 import type {
   CalleeEvents,
   CallerEvents,
   CallerStream,
   PeerCall,
   PeerHello,
-} from "../src/peer-stream.ts";
+} from "../src/ports/peer-stream.ts";
 import type { ScriptedController } from "./scripted-controller.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 

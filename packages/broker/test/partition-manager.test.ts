@@ -4,7 +4,7 @@ import { encodeProducers } from "@sordini/replication";
 import { FileError } from "@sordini/storage";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { partitionUpdatesPerTickMax } from "../src/limits.ts";
-import { PartitionManager } from "../src/partition/partition-manager.ts";
+import { PartitionManager } from "../src/lifecycle/partition-manager.ts";
 import { ReplicaLogs } from "../src/maintenance/replica-logs.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";

@@ -2,8 +2,8 @@ import { failure, utf8Encode } from "@sordini/base";
 import * as fc from "fast-check";
 import * as v from "valibot";
 import { expect, test, vi } from "vitest";
-import { bytes, PeerCallTable, peerMethod, quantity, serving } from "../src/peer-calls.ts";
-import { decodeBody, encodeBody } from "../src/peer-codec.ts";
+import { bytes, PeerCallTable, peerMethod, quantity, serving } from "../src/ports/peer-calls.ts";
+import { decodeBody, encodeBody } from "../src/ports/peer-codec.ts";
 import { TestCluster } from "./cluster.ts";
 
 const skip = peerMethod({

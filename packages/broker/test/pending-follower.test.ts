@@ -1,7 +1,7 @@
 import { Budget, type Timers } from "@sordini/base";
 import { expect, test } from "vitest";
-import { PendingFollower } from "../src/replicate/pending-follower.ts";
-import type { ReplicationHello, SenderStream } from "../src/replication-stream.ts";
+import { PendingFollower } from "../src/push/pending-follower.ts";
+import type { ReplicationHello, SenderStream } from "../src/ports/replication-stream.ts";
 
 test("an admitted follower's buffered messages arrive in order, one per event-loop tick", () => {
   const nothing = (): void => undefined;

@@ -2,7 +2,7 @@ import { EpochHistory } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
 import { FileError, type PartitionLog } from "@sordini/storage";
 import { expect, test, vi } from "vitest";
-import type { ColdSpan } from "../src/cold-log.ts";
+import type { ColdSpan } from "../src/replicas/cold-log.ts";
 import { slowRetryMs } from "../src/limits.ts";
 import { latestLossEpochOf, possibleLossesOf, prepareDiscard } from "../src/replicas/quarantine.ts";
 import { MemoryLog, VirtualTime } from "./virtual-time.ts";

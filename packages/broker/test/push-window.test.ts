@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { partitionPushBytesMax as bytes, replicationWindowBytesMax } from "../src/limits.ts";
-import { PushWindow } from "../src/replicate/push-window.ts";
+import { PushWindow } from "../src/push/push-window.ts";
 
 /** Sends a backlog over a link. Returns its portion of the link, and the longest queue. */
 function copy(link: { bytesPerMs: number; roundTripMs: number }, isUrgent = false) {

@@ -20,7 +20,7 @@ import {
   type ReportedLog,
   type SessionHeartbeat,
 } from "@sordini/metadata";
-import type { SessionEvents } from "../src/ports.ts";
+import type { SessionEvents } from "../src/ports/ports.ts";
 
 /** One broker's session. */
 interface Session {

@@ -3,7 +3,7 @@ import type {
   SenderStream,
   ReplicationHello,
   ReplicaPush,
-} from "../src/replication-stream.ts";
+} from "../src/ports/replication-stream.ts";
 import {
   type Failure,
   failure,
@@ -16,8 +16,8 @@ import { type BrokerImage, type Image, replay } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { ActiveController } from "../src/controller/active-controller.ts";
 import type { LeaderReplica } from "../src/replicas/leader-replica.ts";
-import { ReplicationThrottle } from "../src/replicate/replication-throttle.ts";
-import { ReplicationSenders } from "../src/replicate/senders.ts";
+import { ReplicationThrottle } from "../src/push/replication-throttle.ts";
+import { ReplicationSenders } from "../src/push/senders.ts";
 import { partitionsPerReaderMax, pendingFollowersMax, pendingUpdatesMax } from "../src/limits.ts";
 import { ClusterView } from "../src/controller/cluster-view.ts";
 import { PartitionTable } from "../src/replicas/partition-table.ts";

@@ -8,7 +8,7 @@ import type { ClusterView } from "../src/controller/cluster-view.ts";
 import { PartitionMarkerWriter } from "../src/produce/marker-writer.ts";
 import type { Partition } from "../src/replicas/partition.ts";
 import { PartitionTable } from "../src/replicas/partition-table.ts";
-import type { MarkerRequest } from "../src/transaction-ports.ts";
+import type { MarkerRequest } from "../src/ports/transaction-ports.ts";
 import { Verifier } from "../src/transactions/verifier.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";

@@ -7,7 +7,7 @@ import {
   type WaitingFacts,
   waitingHolds,
 } from "../src/retention/waiting-rules.ts";
-import { heldLogStart, type QueueHold } from "../src/retention-hold.ts";
+import { heldLogStart, type QueueHold } from "../src/ports/retention-hold.ts";
 
 const dayMs = 86_400_000;
 const nowMs = 100 * dayMs;

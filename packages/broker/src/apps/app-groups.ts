@@ -8,7 +8,7 @@ import {
   type DropTimes,
 } from "@sordini/model";
 import * as v from "valibot";
-import { peerMethod, quantity } from "../peer-calls.ts";
+import { peerMethod, quantity } from "../ports/peer-calls.ts";
 import { memberCountOf } from "../statistics/group-progress.ts";
 
 /** The counts of a commit note that the metrics export. */

@@ -2,7 +2,7 @@ import { isFailure, type Millis, type Offset, utf8Decode } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import * as v from "valibot";
-import { partitionFields, peerMethod } from "../peer-calls.ts";
+import { partitionFields, peerMethod } from "../ports/peer-calls.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 

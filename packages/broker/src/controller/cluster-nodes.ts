@@ -1,6 +1,6 @@
 import { type Failure, failure, type NodeId } from "@sordini/base";
 import { brokersOf } from "@sordini/metadata";
-import type { CallPeer } from "../peer-calls.ts";
+import type { CallPeer } from "../ports/peer-calls.ts";
 import type { ActiveController } from "./active-controller.ts";
 import type { ClusterView } from "./cluster-view.ts";
 

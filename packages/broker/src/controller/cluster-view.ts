@@ -58,7 +58,7 @@ import type {
   TopicState,
 } from "../api.ts";
 import type { ActiveController } from "./active-controller.ts";
-import type { Endpoint } from "../ports.ts";
+import type { Endpoint } from "../ports/ports.ts";
 
 /**
  * The sorted topics are cached, because sorting thousands of names would dominate the cost of a

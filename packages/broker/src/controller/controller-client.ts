@@ -27,7 +27,7 @@ import type { Call, Caller } from "../admission/caller.ts";
 import type { ActiveController } from "./active-controller.ts";
 import { Backoff } from "./backoff.ts";
 import { internalTimeoutMs, reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
-import type { Peers } from "../ports.ts";
+import type { Peers } from "../ports/ports.ts";
 
 export interface ControllerClientOptions {
   readonly peers: Peers;

@@ -34,7 +34,7 @@ import {
   shutdownNoControllerMsMax,
 } from "../limits.ts";
 import type { MetadataFeed } from "./metadata-feed.ts";
-import type { ControllerSessionStream, Peers } from "../ports.ts";
+import type { ControllerSessionStream, Peers } from "../ports/ports.ts";
 
 export interface ControllerSessionOptions {
   /** The registration fields that stay the same for all sessions of this process. */

@@ -8,7 +8,7 @@ import {
   type RecordedEvent,
 } from "@sordini/model";
 import * as v from "valibot";
-import { integer, type PeerCallRow, peerMethod, quantity, serving } from "../peer-calls.ts";
+import { integer, type PeerCallRow, peerMethod, quantity, serving } from "../ports/peer-calls.ts";
 import { type ClusterNodes, roleOf, selectNodes } from "./cluster-nodes.ts";
 
 /** The size of one response, in events plus the subjects of summaries. All nodes share it. */

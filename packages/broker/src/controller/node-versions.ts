@@ -1,7 +1,7 @@
 import { isFailure } from "@sordini/base";
 import type { NodeVersion } from "@sordini/model";
 import * as v from "valibot";
-import { type PeerCallRow, peerMethod, serving } from "../peer-calls.ts";
+import { type PeerCallRow, peerMethod, serving } from "../ports/peer-calls.ts";
 import { allNodes, type ClusterNodes, roleOf } from "./cluster-nodes.ts";
 
 /** A frozen node delays `sordini cluster info` by this long. */

@@ -25,7 +25,7 @@ import {
   type ProgressReport,
 } from "@sordini/metadata";
 import { busyPeerTimeoutMs } from "../limits.ts";
-import type { Peers } from "../ports.ts";
+import type { Peers } from "../ports/ports.ts";
 
 /** Limits the probes of healthy links, so a large cluster probes each link less often. */
 const probesPerTickMax = 4;

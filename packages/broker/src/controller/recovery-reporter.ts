@@ -1,6 +1,6 @@
 import type { Clock, ControllerAddress, NodeId, Uuid } from "@sordini/base";
 import { internalTimeoutMs } from "../limits.ts";
-import type { Peers } from "../ports.ts";
+import type { Peers } from "../ports/ports.ts";
 
 interface Reporter {
   readonly config: { readonly nodeId: NodeId; readonly incarnationId: Uuid };

@@ -25,7 +25,7 @@ import {
   coldWaitMs,
   reservedBytes,
 } from "../limits.ts";
-import { downloading } from "../cold-log.ts";
+import { downloading } from "../replicas/cold-log.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { endsInsideAbortedTransaction } from "./aborted-reads.ts";

@@ -3,7 +3,7 @@ import { isLive } from "@sordini/metadata";
 import { checkClientEpoch, canServeConsumer } from "@sordini/replication";
 import type { ReadResult } from "@sordini/storage";
 import type { FetchedPartition, FetchPartition, Isolation, PartitionFailure } from "../api.ts";
-import { type ColdBlock, downloading } from "../cold-log.ts";
+import { type ColdBlock, downloading } from "../replicas/cold-log.ts";
 import type { AbortedBatches } from "../replicas/aborted-batches.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";

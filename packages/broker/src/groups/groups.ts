@@ -53,7 +53,11 @@ import type {
   WriteShareState,
 } from "./share-state-store.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { MarkerRequest, MarkerWriter, TransactionVerifier } from "../transaction-ports.ts";
+import type {
+  MarkerRequest,
+  MarkerWriter,
+  TransactionVerifier,
+} from "../ports/transaction-ports.ts";
 import type {
   GroupRequest,
   GroupCall,

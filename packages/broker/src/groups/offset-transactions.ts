@@ -10,7 +10,7 @@ import type { PendingCall } from "../coordinator/pending-call.ts";
 import type { ProducerConnections } from "../coordinator/producer-connections.ts";
 import type { Shard } from "../coordinator/shard.ts";
 import type { Verification } from "../replicas/verifications.ts";
-import type { MarkerRequest, TransactionVerifier } from "../transaction-ports.ts";
+import type { MarkerRequest, TransactionVerifier } from "../ports/transaction-ports.ts";
 import type { GroupTypes } from "./group-state-machine.ts";
 import { OffsetConnections } from "./offset-connections.ts";
 

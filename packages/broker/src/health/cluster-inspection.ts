@@ -41,9 +41,9 @@ import {
   type GrowingSample,
   type HealthScope,
   sampleItems,
-} from "../health-source.ts";
+} from "../ports/health-source.ts";
 import { controllerShortTimeoutMs, reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
-import type { CallPeer } from "../peer-calls.ts";
+import type { CallPeer } from "../ports/peer-calls.ts";
 import type { ClusterQuarantine } from "./cluster-quarantine.ts";
 import { readControllerReports } from "./controller-reports.ts";
 

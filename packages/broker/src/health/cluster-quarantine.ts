@@ -8,7 +8,7 @@ import {
   type QuorumFacts,
 } from "@sordini/model/health";
 import { type ClusterNodes, roleOf, selectNodes } from "../controller/cluster-nodes.ts";
-import type { HealthScope } from "../health-source.ts";
+import type { HealthScope } from "../ports/health-source.ts";
 import { quarantineListMsMax, slowRetryMs } from "../limits.ts";
 import {
   deleteEntry,
@@ -16,7 +16,7 @@ import {
   type NodeQuarantine,
   type QuarantineEntry,
   type QuarantinePage,
-} from "../node-quarantine.ts";
+} from "./node-quarantine.ts";
 
 /** A disk that hangs delays a health check by this long. */
 const healthWaitMs = 250;

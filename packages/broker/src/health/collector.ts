@@ -14,9 +14,9 @@ import {
   everythingVisible,
   type HealthScope,
   type HealthSource,
-} from "../health-source.ts";
+} from "../ports/health-source.ts";
 import { healthReportersMax, internalTimeoutMs } from "../limits.ts";
-import { serving } from "../peer-calls.ts";
+import { serving } from "../ports/peer-calls.ts";
 import {
   type ClusterInspectionRequest,
   inspectCluster,

@@ -10,7 +10,7 @@ import {
 import * as v from "valibot";
 import type { ClusterNodes } from "../controller/cluster-nodes.ts";
 import { slowRetryMs } from "../limits.ts";
-import { type PeerCallRow, peerMethod, serving } from "../peer-calls.ts";
+import { type PeerCallRow, peerMethod, serving } from "../ports/peer-calls.ts";
 import { expiringCertificates, riskySettings } from "./read-report.ts";
 
 type NodeReport = RiskySettings & Omit<NodeCertificates, "nodeId">;

@@ -2,7 +2,7 @@ import type { BrokerReport, DirectoryFacts } from "@sordini/model/health";
 import type { DirectoryDescription } from "../api.ts";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { type HealthScope, sampleItems } from "../health-source.ts";
+import { type HealthScope, sampleItems } from "../ports/health-source.ts";
 import { transactionOverdueMs } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 

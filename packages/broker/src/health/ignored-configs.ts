@@ -1,6 +1,6 @@
 import { type ConfigResource, ignoredConfigsOf, type Image } from "@sordini/metadata";
 import type { ConfigReport } from "@sordini/model/health";
-import type { HealthScope } from "../health-source.ts";
+import type { HealthScope } from "../ports/health-source.ts";
 
 /**
  * Adds a warning for each dynamic setting that Sordini ignores, although its value would change

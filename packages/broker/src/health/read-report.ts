@@ -1,7 +1,7 @@
 import { quarantineKinds } from "@sordini/model";
 import { type BrokerReport, pauseKinds } from "@sordini/model/health";
 import * as v from "valibot";
-import { integer, peerMethod, quantity } from "../peer-calls.ts";
+import { integer, peerMethod, quantity } from "../ports/peer-calls.ts";
 
 const sample = v.looseObject({ count: quantity, examples: v.array(v.string()) });
 const directory = v.looseObject({

@@ -14,7 +14,11 @@ import { asStorageError, logDirectoryName, type LogId } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import { removedReplicaOverdueMs, slowRetryMs } from "../limits.ts";
-import type { NodeQuarantine, QuarantineEntry, QuarantineSource } from "../node-quarantine.ts";
+import type {
+  NodeQuarantine,
+  QuarantineEntry,
+  QuarantineSource,
+} from "../health/node-quarantine.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { ReplicaLogs } from "./replica-logs.ts";
 

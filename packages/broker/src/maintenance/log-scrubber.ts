@@ -9,7 +9,7 @@ import {
 } from "@sordini/base";
 import { completeReplicas, partitionOf } from "@sordini/metadata";
 import { asStorageError, type PartitionLog, type RangeCopy } from "@sordini/storage";
-import { serving } from "../peer-calls.ts";
+import { serving } from "../ports/peer-calls.ts";
 import {
   readRange,
   type ReadRangeRequest,

@@ -13,7 +13,7 @@ import type { PossibleLosses } from "@sordini/replication";
 import type { PartitionLog, RangeCopy } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { slowRetryMs } from "../limits.ts";
-import type { CallPeer } from "../peer-calls.ts";
+import type { CallPeer } from "../ports/peer-calls.ts";
 import { readRange, type ReadRangeRequest, verifyReplica } from "./repair-calls.ts";
 import type { FollowerReplica } from "../replicas/follower-replica.ts";
 import type { LeaderEvidence } from "../replicas/quarantine.ts";

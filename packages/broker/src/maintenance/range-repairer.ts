@@ -16,7 +16,7 @@ import {
   runWithin,
 } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import type { ScrubCounts } from "../meter.ts";
+import type { ScrubCounts } from "../ports/meter.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { type OtherReplicas, pollDelayMs } from "./other-replicas.ts";

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { bytes, integer, partitionFields, peerMethod, quantity } from "../peer-calls.ts";
+import { bytes, integer, partitionFields, peerMethod, quantity } from "../ports/peer-calls.ts";
 
 // The calls with which replicas repair each other's corrupt ranges (docs/design/storage.md#repair).
 

@@ -22,7 +22,7 @@ import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { PausedWork } from "../replicas/paused-work.ts";
 import type { WaitingRetention } from "../retention/waiting-retention.ts";
-import { delaysOf, heldLogStart, noHolds, type RetentionHolds } from "../retention-hold.ts";
+import { delaysOf, heldLogStart, noHolds, type RetentionHolds } from "../ports/retention-hold.ts";
 import { FullFollowers, type FullFollowersOptions } from "./full-followers.ts";
 
 export interface RetentionManagerOptions extends FullFollowersOptions {

@@ -1,10 +1,10 @@
 import { failure, type Millis, type NodeId, type Timers } from "@sordini/base";
 import { isDegraded } from "@sordini/metadata";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
-import type { BrokerHello } from "../controller/broker-identity.ts";
+import type { BrokerHello } from "../ports/broker-identity.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { busyPeerTimeoutMs, internalTimeoutMs, pendingEntriesMax } from "../limits.ts";
-import type { PeerEndpoint, Peers } from "../ports.ts";
+import type { PeerEndpoint, Peers } from "../ports/ports.ts";
 import type {
   CallBroker,
   CallerStream,
@@ -13,7 +13,7 @@ import type {
   PeerRequest,
   PeerResult,
   PeerHello,
-} from "../peer-stream.ts";
+} from "../ports/peer-stream.ts";
 import { MessageBatcher } from "./message-batcher.ts";
 
 /** Runs a request on this broker. It resolves within `timeoutMs` and never rejects. */

@@ -1,5 +1,5 @@
 import { type Failure, failure, type NodeId, type Timers } from "@sordini/base";
-import { checkBrokerHello, type HelloRecipient } from "../controller/broker-identity.ts";
+import { checkBrokerHello, type HelloRecipient } from "../ports/broker-identity.ts";
 import { busyPeerTimeoutMs, pendingEntriesMax } from "../limits.ts";
 import type {
   CalleeEvents,
@@ -8,7 +8,7 @@ import type {
   PeerOutcome,
   PeerResult,
   PeerHello,
-} from "../peer-stream.ts";
+} from "../ports/peer-stream.ts";
 import { MessageBatcher } from "./message-batcher.ts";
 import type { ServeRequest } from "./peer-client.ts";
 

@@ -6,10 +6,10 @@ import {
   PeerCallTable,
   type PeerMethod,
   type PeerTarget,
-} from "../peer-calls.ts";
-import { decodeBody, encodeBody } from "../peer-codec.ts";
-import type { PeerMarker, PeerVerify } from "../peer-stream.ts";
-import type { Peers } from "../ports.ts";
+} from "../ports/peer-calls.ts";
+import { decodeBody, encodeBody } from "../ports/peer-codec.ts";
+import type { PeerMarker, PeerVerify } from "../ports/peer-stream.ts";
+import type { Peers } from "../ports/ports.ts";
 import { PeerClient, type PeerClientOptions, type ServeRequest } from "./peer-client.ts";
 import { PeerServer } from "./peer-server.ts";
 

@@ -16,7 +16,7 @@ import {
 import type { RecordInspector } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import { entryOverheadBytes, produceRecordsMax } from "../limits.ts";
-import type { BrokerMeter } from "../meter.ts";
+import type { BrokerMeter } from "../ports/meter.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PendingAppend } from "../replicas/produce-waiters.ts";

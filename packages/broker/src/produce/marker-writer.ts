@@ -4,7 +4,7 @@ import { checkMarker } from "@sordini/replication";
 import type { ProduceSuccess } from "../api.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { MarkerRequest, MarkerWriter } from "../transaction-ports.ts";
+import type { MarkerRequest, MarkerWriter } from "../ports/transaction-ports.ts";
 
 export interface PartitionMarkerWriterOptions extends ReplicaLookup {
   readonly clock: Clock;

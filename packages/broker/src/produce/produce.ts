@@ -20,7 +20,7 @@ import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import { checkSequence, isDuplicate } from "../replicas/sequence-check.ts";
 import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
 import type { Verification } from "../replicas/verifications.ts";
-import type { TransactionVerifier } from "../transaction-ports.ts";
+import type { TransactionVerifier } from "../ports/transaction-ports.ts";
 import { Appender, type AppenderOptions } from "./appender.ts";
 import {
   findWritableLeader,

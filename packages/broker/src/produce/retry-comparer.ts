@@ -8,7 +8,7 @@ import {
 } from "@sordini/records";
 import { type ReadResult, type RecordInspector, runWithin } from "@sordini/storage";
 import type { CallerId } from "../admission/caller.ts";
-import { type ColdBlock, downloading } from "../cold-log.ts";
+import { type ColdBlock, downloading } from "../replicas/cold-log.ts";
 import { coldWaitMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 

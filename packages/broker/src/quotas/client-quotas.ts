@@ -8,7 +8,7 @@ import {
 } from "@sordini/metadata";
 import type { Caller, CallerId } from "../admission/caller.ts";
 import type { MetadataView } from "../api.ts";
-import type { BrokerMeter } from "../meter.ts";
+import type { BrokerMeter } from "../ports/meter.ts";
 import { BucketTable, type Limit, limitOf } from "./bucket-table.ts";
 import {
   bucketsMax,

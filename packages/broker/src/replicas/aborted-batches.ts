@@ -3,7 +3,7 @@ import type { AbortedTransaction } from "@sordini/model";
 import { type BatchHeader, countsOf } from "@sordini/records";
 import { AbortedIndex, type OffsetSpan, type TransactionIndex } from "@sordini/replication";
 import type { AbortedLookup, ReadResult, StoredAborts } from "@sordini/storage";
-import { abortedTransactionOf, groupByProducer } from "../aborted-transactions.ts";
+import { abortedTransactionOf, groupByProducer } from "./aborted-transactions.ts";
 
 /**
  * Tells which batches of a log are aborted, from the index in memory and from the log's index

@@ -1,7 +1,7 @@
 import type { ErrorName } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import { type AttachResponse, type AttachResult, noTombstoneBounds } from "@sordini/replication";
-import type { ReplicaPush } from "../replication-stream.ts";
+import type { ReplicaPush } from "../ports/replication-stream.ts";
 
 // The response to an attach is encoded as a push. A push with `diverging` or OFFSET_OUT_OF_RANGE
 // tells the follower where to truncate, and any other error refuses the attach. Otherwise the first

@@ -37,12 +37,16 @@ import {
   noArrivalMs,
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
-import type { ColdLog } from "../cold-log.ts";
+import type { ColdLog } from "./cold-log.ts";
 import { slowRetryMs } from "../limits.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import { attachResponseOf } from "./attach-responses.ts";
 import { firstBatchOffset, type PushedRecordSet, validatePushedBatches } from "./pushed-batches.ts";
-import { pushSizeBytes, type ReplicaPosition, type ReplicaPush } from "../replication-stream.ts";
+import {
+  pushSizeBytes,
+  type ReplicaPosition,
+  type ReplicaPush,
+} from "../ports/replication-stream.ts";
 import { readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
 import type { ProducerStateManager } from "./producer-state-manager.ts";

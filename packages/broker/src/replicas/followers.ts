@@ -26,7 +26,7 @@ import {
   progressOf,
 } from "@sordini/replication";
 import type { LogSnapshot, PartitionLog, ReadResult } from "@sordini/storage";
-import type { ReplicaPush } from "../replication-stream.ts";
+import type { ReplicaPush } from "../ports/replication-stream.ts";
 import { attachPush } from "./attach-responses.ts";
 import { LeadershipProbes } from "./leadership-probes.ts";
 import { MoveRates } from "./move-rates.ts";

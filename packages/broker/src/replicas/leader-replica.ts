@@ -44,7 +44,7 @@ import type { Acks, PartitionFailure } from "../api.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { controllerShortTimeoutMs } from "../limits.ts";
-import type { ColdLog } from "../cold-log.ts";
+import type { ColdLog } from "./cold-log.ts";
 import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager, ProducerView } from "./producer-state-manager.ts";
 import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";

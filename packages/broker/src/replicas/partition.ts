@@ -8,7 +8,7 @@ import {
   asStorageError,
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
-import type { ColdLog } from "../cold-log.ts";
+import type { ColdLog } from "./cold-log.ts";
 import { slowRetryMs } from "../limits.ts";
 import { LogPins } from "./log-pins.ts";
 import type { ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
@@ -58,7 +58,7 @@ export interface ReplicaView {
 
 /**
  * This broker's replica of one partition. It holds what outlasts a role: the configuration, the
- * log, the producer state and the queue of exclusive work. Only the code in `partition/` changes
+ * log, the producer state and the queue of exclusive work. Only the code in `lifecycle/` changes
  * its abstract fields, as the lifecycle decides (docs/design/replica-lifecycle.md).
  */
 export abstract class Partition implements ReplicaView {

@@ -1,7 +1,7 @@
 import type { Millis } from "@sordini/base";
 import { type PauseFacts, type PauseKind, pauseKinds } from "@sordini/model/health";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
-import { type HealthScope, sampleItems } from "../health-source.ts";
+import { type HealthScope, sampleItems } from "../ports/health-source.ts";
 import type { Partition, Role } from "./partition.ts";
 
 /** Restarts and single errors pause work for less than this on an ordinary day. */

@@ -19,7 +19,7 @@ import {
   readMarker,
 } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
-import type { ReplicaPush } from "../replication-stream.ts";
+import type { ReplicaPush } from "../ports/replication-stream.ts";
 import { ProducerBatchSelector } from "./producer-batches.ts";
 
 /** The conditions that pushed batches must meet. */

@@ -9,7 +9,7 @@ import {
 import type { PartitionState } from "@sordini/metadata";
 import { type PossibleLosses, recordsAtRisk } from "@sordini/replication";
 import { FileError, type PartitionLog } from "@sordini/storage";
-import type { ColdSpan } from "../cold-log.ts";
+import type { ColdSpan } from "./cold-log.ts";
 import { slowRetryMs } from "../limits.ts";
 
 /** What a replica knows about the leader's log when it is about to discard records. */

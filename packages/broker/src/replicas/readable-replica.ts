@@ -1,7 +1,7 @@
 import type { Epoch, EpochEnd, Failure, Offset } from "@sordini/base";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
-import type { ColdLog } from "../cold-log.ts";
+import type { ColdLog } from "./cold-log.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 
 /**

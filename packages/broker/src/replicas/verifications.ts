@@ -1,6 +1,6 @@
 import type { Failure } from "@sordini/base";
 import type { TransactionRef } from "@sordini/model";
-import type { MarkerRequest } from "../transaction-ports.ts";
+import type { MarkerRequest } from "../ports/transaction-ports.ts";
 
 /** A request to the coordinator to verify a transaction. Its waiting batches share it. */
 export interface Verification {

@@ -1,6 +1,6 @@
 import { auditedCluster, clusterResource, groupResource, topicResource } from "@sordini/metadata";
 import type { CallRequest, CallResponse } from "@sordini/model/calls";
-import { everythingVisible, type HealthScope } from "../health-source.ts";
+import { everythingVisible, type HealthScope } from "../ports/health-source.ts";
 import type { ClusterInspectionRequest } from "../health/cluster-inspection.ts";
 import { operation } from "./operation.ts";
 import { onCluster, type Rule } from "./rules.ts";

@@ -2,7 +2,7 @@ import { failure } from "@sordini/base";
 import { clusterResource, groupResource, topicResource } from "@sordini/metadata";
 import type { CallResponse } from "@sordini/model/calls";
 import type { HistoryRead, HistorySubject } from "@sordini/model/history";
-import type { TopicTraffic } from "../meter.ts";
+import type { TopicTraffic } from "../ports/meter.ts";
 import { mapInSlices, operation } from "./operation.ts";
 
 export interface TrafficRequest {

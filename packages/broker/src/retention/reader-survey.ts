@@ -16,7 +16,7 @@ import type { Groups } from "../groups/groups.ts";
 import { offsetsTopic } from "../groups/offsets-topic.ts";
 import { readReport } from "../health/read-report.ts";
 import { internalTimeoutMs } from "../limits.ts";
-import { type CallPeer, serving } from "../peer-calls.ts";
+import { type CallPeer, serving } from "../ports/peer-calls.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import {
   type LedTopic,

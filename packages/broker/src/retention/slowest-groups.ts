@@ -9,7 +9,7 @@ import {
 } from "@sordini/coordinators";
 import { examplesMax } from "@sordini/model/health";
 import * as v from "valibot";
-import { partitionFields, peerMethod, quantity } from "../peer-calls.ts";
+import { partitionFields, peerMethod, quantity } from "../ports/peer-calls.ts";
 import { holdsUntil, isHolding, type Reader } from "./waiting-rules.ts";
 
 /** The partitions of one topic that the caller leads. */

@@ -6,11 +6,11 @@ import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { BrokerFeature } from "../feature.ts";
 import type { Backlog, BacklogReader } from "../fetch/backlogs.ts";
 import { offsetsTopic } from "../groups/offsets-topic.ts";
-import { emptySample, type GrowingSample, type HealthScope } from "../health-source.ts";
+import { emptySample, type GrowingSample, type HealthScope } from "../ports/health-source.ts";
 import { internalTimeoutMs } from "../limits.ts";
 import { isEndStalled } from "../replicas/deletable-end.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
-import type { QueueHold, RetentionHolds } from "../retention-hold.ts";
+import type { QueueHold, RetentionHolds } from "../ports/retention-hold.ts";
 import { ReaderSurvey, type ReaderSurveyOptions } from "./reader-survey.ts";
 import { type ObservedReader, type Reader, stateOfReader, waitingHolds } from "./waiting-rules.ts";
 

@@ -4,7 +4,7 @@
 import { type Millis, type Offset, retentionWaitMsMax } from "@sordini/base";
 import type { Activity } from "@sordini/coordinators";
 import type { DirectoryFacts } from "@sordini/model/health";
-import type { QueueHold, RetentionHold } from "../retention-hold.ts";
+import type { QueueHold, RetentionHold } from "../ports/retention-hold.ts";
 
 const dayMs = 86_400_000;
 

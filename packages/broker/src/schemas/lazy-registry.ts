@@ -2,7 +2,7 @@ import { type Budget, type Failure, failure, type Millis, type NodeId } from "@s
 import { schemasTopic } from "@sordini/model/schemas";
 import { brokersOf, topicByName } from "@sordini/metadata";
 import * as v from "valibot";
-import { peerMethod, serving } from "../peer-calls.ts";
+import { peerMethod, serving } from "../ports/peer-calls.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type {
   OpenSchemaRegistry,

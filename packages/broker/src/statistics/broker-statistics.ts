@@ -14,12 +14,12 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import type { BrokerFeature, ReportedBudget } from "../feature.ts";
 import type { Backlog, BacklogReader } from "../fetch/backlogs.ts";
 import type { Groups } from "../groups/groups.ts";
-import type { ScrubCounts } from "../meter.ts";
+import type { ScrubCounts } from "../ports/meter.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
-import type { MoveReporter } from "../replicate/move-progress.ts";
+import type { MoveReporter } from "../push/move-progress.ts";
 import { type GroupReport, reportGroups } from "./group-progress.ts";
-import { serving } from "../peer-calls.ts";
+import { serving } from "../ports/peer-calls.ts";
 import { type BacklogQuery, readBacklogs, readGroups, type SizedBacklog } from "./peer-calls.ts";
 import type { Budgets } from "../quotas/budgets.ts";
 

@@ -3,7 +3,7 @@ import type { PartitionRef } from "@sordini/metadata";
 import * as v from "valibot";
 import type { Backlog } from "../fetch/backlogs.ts";
 import { entriesPerStepMax, requestTimeoutMsMax } from "../limits.ts";
-import { integer, partitionFields, peerMethod, quantity } from "../peer-calls.ts";
+import { integer, partitionFields, peerMethod, quantity } from "../ports/peer-calls.ts";
 import type { GroupReport } from "./group-progress.ts";
 
 // The calls with which a broker collects the offsets for its metrics.

@@ -33,7 +33,7 @@ import { SettingsCache } from "../coordinator/settings-cache.ts";
 import type { CoordinatorShard } from "../coordinator/shard.ts";
 import { internalTimeoutMs, limitLogIntervalMs, pendingEntriesMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { VerifyRequest } from "../transaction-ports.ts";
+import type { VerifyRequest } from "../ports/transaction-ports.ts";
 import type {
   AddOffsetsRequest,
   AddPartitionsRequest,

@@ -1,7 +1,7 @@
 import { type Epoch, type Failure, isFailure, type Millis } from "@sordini/base";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { MarkerRequest, MarkerWriter } from "../transaction-ports.ts";
+import type { MarkerRequest, MarkerWriter } from "../ports/transaction-ports.ts";
 import { checkTransactionTopic } from "./state-topic.ts";
 
 export interface MarkerRouterOptions extends ReplicaLookup {

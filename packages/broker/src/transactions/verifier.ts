@@ -14,7 +14,7 @@ import { Backoff } from "../controller/backoff.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { PendingCall } from "../coordinator/pending-call.ts";
 import { reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
-import type { TransactionVerifier, VerifyRequest } from "../transaction-ports.ts";
+import type { TransactionVerifier, VerifyRequest } from "../ports/transaction-ports.ts";
 import type { TransactionCoordinator } from "./coordinator.ts";
 import type { PeerClient } from "../peers/peer-client.ts";
 

@@ -3,8 +3,8 @@ import { assert, EpochHistory, isFailure } from "@sordini/base";
 import { completeReplicas, type PartitionState, type ReportedPartition } from "@sordini/metadata";
 import type { Follower, IsrProposal, Leader } from "@sordini/replication";
 import * as replication from "@sordini/replication";
-import { assignmentOf } from "../../src/partition/change-role.ts";
-import { summarizeLog } from "../../src/partition/log-reporter.ts";
+import { assignmentOf } from "../../src/lifecycle/change-role.ts";
+import { summarizeLog } from "../../src/lifecycle/log-reporter.ts";
 import { brokerIds, type Controller, type Proposal } from "./controller.ts";
 import { latestBrokerEpoch, stalePartitionEpoch } from "./epochs.ts";
 

@@ -8,7 +8,7 @@ const repository = join(import.meta.dirname, "../../../..");
 /** Parts of the paths of the files that decide which replica leads and which records are kept. */
 const decidingPaths = [
   "replication/src/(?!aborted-|transaction-)",
-  "broker/src/(partition|maintenance)/",
+  "broker/src/(lifecycle|maintenance)/",
   "broker/src/replicas/(quarantine|follower-replica|delete-records)",
   "metadata/src/(eligibility|log-comparison|replica-removals)",
   "metadata/src/plan/(elections|log-elections|leadership|moves)",

@@ -7,7 +7,7 @@ export default {
   breaks: ["I100"],
   edits: [
     {
-      file: "packages/broker/src/partition/facts.ts",
+      file: "packages/broker/src/lifecycle/facts.ts",
       fragment: '? "topicDeleted" : "nothing"',
       replacement: '? "nothing" : "nothing"',
     },

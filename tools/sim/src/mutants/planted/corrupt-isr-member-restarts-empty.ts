@@ -8,7 +8,7 @@ export default {
   focus: logFocus(["corrupt files"]),
   edits: [
     {
-      file: "packages/broker/src/partition/replica-lifecycle.ts",
+      file: "packages/broker/src/lifecycle/replica-lifecycle.ts",
       fragment: "return this.#leaveIsr(partition, state);",
       replacement:
         "partition.goOffline(this.#notLeaderError(partition));\n" +

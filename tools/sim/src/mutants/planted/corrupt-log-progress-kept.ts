@@ -21,7 +21,7 @@ export default {
   breaks: ["I16", "I17", "I18"],
   edits: [
     {
-      file: "packages/broker/src/partition/facts.ts",
+      file: "packages/broker/src/lifecycle/facts.ts",
       fragment: 'attachedEpoch === state.leaderEpoch ? "attached" : "outside"',
       replacement: '"outside"',
     },

@@ -11,7 +11,7 @@ export default {
   breaks: ["I17", "I16"],
   edits: [
     {
-      file: "packages/broker/src/controller/broker-identity.ts",
+      file: "packages/broker/src/ports/broker-identity.ts",
       fragment: 'hello.brokerEpoch > known.brokerEpoch) return "ahead";',
       replacement: 'hello.brokerEpoch > known.brokerEpoch) return "known";',
     },

@@ -7,7 +7,7 @@ export default {
   breaks: ["I80"],
   edits: [
     {
-      file: "packages/broker/src/partition/facts.ts",
+      file: "packages/broker/src/lifecycle/facts.ts",
       fragment: "isTopicDeleted(view.image, id.topicId)",
       replacement: "true",
     },

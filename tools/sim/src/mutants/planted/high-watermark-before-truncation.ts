@@ -8,7 +8,7 @@ export default {
   focus: logFocus(["leader isolation", "leader kills"], { thinkMs: 20 }),
   edits: [
     {
-      file: "packages/broker/src/replicate/sender.ts",
+      file: "packages/broker/src/push/sender.ts",
       fragment: "else this.#responses.push(response);",
       replacement:
         "else {\nconst { highWatermark } = this.#options.partitions.get(request)!.replica;\n" +

@@ -28,7 +28,7 @@ export default {
       replacement: "",
     },
     {
-      file: "packages/broker/src/replicate/senders.ts",
+      file: "packages/broker/src/push/senders.ts",
       fragment: "(after !== null && after.brokerEpoch <= sender.brokerEpoch)",
       replacement: "after !== null",
     },

@@ -11,7 +11,7 @@ export default {
   breaks: ["I78"],
   edits: [
     {
-      file: "packages/broker/src/partition/log-remover.ts",
+      file: "packages/broker/src/lifecycle/log-remover.ts",
       fragment: "await otherReplicas.isIntact(member, state, sinceMs)",
       replacement: "true",
     },

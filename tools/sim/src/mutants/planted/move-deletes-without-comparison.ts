@@ -7,7 +7,7 @@ export default {
   breaks: ["I80"],
   edits: [
     {
-      file: "packages/broker/src/partition/log-remover.ts",
+      file: "packages/broker/src/lifecycle/log-remover.ts",
       fragment: "await otherReplicas.compare(leader, found, losses)",
       replacement: "{ at: found.logEnd, provenEnd: found.logEnd }",
     },

@@ -20,7 +20,7 @@ export default {
   breaks: ["I59"],
   edits: [
     {
-      file: "packages/broker/src/partition/partition-manager.ts",
+      file: "packages/broker/src/lifecycle/partition-manager.ts",
       fragment: "const isAssigned = state?.replicas.includes(nodeId) === true;",
       replacement:
         "const leaves = state?.leader !== nodeId && " +
@@ -28,7 +28,7 @@ export default {
         "const isAssigned = state?.replicas.includes(nodeId) === true && !leaves;",
     },
     {
-      file: "packages/broker/src/partition/facts.ts",
+      file: "packages/broker/src/lifecycle/facts.ts",
       fragment: 'if (completeReplicas(state).includes(nodeId)) return "complete";',
       replacement: "",
     },

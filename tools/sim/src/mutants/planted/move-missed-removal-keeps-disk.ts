@@ -10,7 +10,7 @@ export default {
   focus: removalFocus,
   edits: [
     {
-      file: "packages/broker/src/partition/log-remover.ts",
+      file: "packages/broker/src/lifecycle/log-remover.ts",
       fragment: "if (partitions.get(id) !== undefined) continue;",
       replacement: "if (partitionOf(this.#options.view.image, id) !== undefined) continue;",
     },

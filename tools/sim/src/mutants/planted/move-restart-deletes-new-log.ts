@@ -20,17 +20,17 @@ export default {
   breaks: ["I59"],
   edits: [
     {
-      file: "packages/broker/src/partition/facts.ts",
+      file: "packages/broker/src/lifecycle/facts.ts",
       fragment: "if (!isJoining || completeReplicas(state).includes(nodeId)) return false;",
       replacement: "",
     },
     {
-      file: "packages/broker/src/partition/facts.ts",
+      file: "packages/broker/src/lifecycle/facts.ts",
       fragment: "found.epochs.lastEpoch < possibleRemovalEpochOf(",
       replacement: "-1 < possibleRemovalEpochOf(",
     },
     {
-      file: "packages/broker/src/partition/facts.ts",
+      file: "packages/broker/src/lifecycle/facts.ts",
       fragment: 'if (completeReplicas(state).includes(nodeId)) return "complete";',
       replacement: "",
     },

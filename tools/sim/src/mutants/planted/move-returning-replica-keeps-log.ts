@@ -18,7 +18,7 @@ export default {
   breaks: ["I44", "I59"],
   edits: [
     {
-      file: "packages/broker/src/partition/partition-manager.ts",
+      file: "packages/broker/src/lifecycle/partition-manager.ts",
       fragment: "if (hasOldLog) this.#removeLog(partition);",
       replacement: "",
     },

@@ -18,12 +18,12 @@ export default {
   },
   edits: [
     {
-      file: "packages/broker/src/replicate/rate-limiter.ts",
+      file: "packages/broker/src/push/rate-limiter.ts",
       fragment: "if (this.#debtMs() === 0) return true;",
       replacement: "if (this.#debtMs() === 0 && !this.#waiters.has(wake)) return true;",
     },
     {
-      file: "packages/broker/src/replicate/rate-limiter.ts",
+      file: "packages/broker/src/push/rate-limiter.ts",
       fragment: "first !== undefined && this.#debtMs() === 0",
       replacement: "false",
     },

@@ -13,14 +13,14 @@ export default {
   breaks: ["I22", "I16"],
   edits: [
     {
-      file: "packages/broker/src/partition/change-role.ts",
+      file: "packages/broker/src/lifecycle/change-role.ts",
       fragment: "const before = leaderReplicaOf(partition);",
       replacement:
         "const kept = partition as unknown as { leader?: LeaderReplica };\n      " +
         "const before = kept.leader ?? null;",
     },
     {
-      file: "packages/broker/src/partition/change-role.ts",
+      file: "packages/broker/src/lifecycle/change-role.ts",
       fragment: "if (before === null) partition.setRole(leader, error);",
       replacement:
         "kept.leader = leader;\nif (partition.role !== leader) partition.setRole(leader, error);",

@@ -22,12 +22,12 @@ export default {
       replacement: "attachId",
     },
     {
-      file: "packages/broker/src/replicate/receiver.ts",
+      file: "packages/broker/src/push/receiver.ts",
       fragment: "!this.#replicas.has(replica) || !replica.isCurrent(push)",
       replacement: "!replica.isCurrent(push)",
     },
     {
-      file: "packages/broker/src/replicate/receivers.ts",
+      file: "packages/broker/src/push/receivers.ts",
       fragment: "if (receiver?.isEmpty !== true) return;",
       replacement: "if (receiver?.isEmpty !== null) return;",
     },

@@ -7,7 +7,7 @@ export default {
   breaks: ["L10", "B40"],
   edits: [
     {
-      file: "packages/broker/src/partition/partition-manager.ts",
+      file: "packages/broker/src/lifecycle/partition-manager.ts",
       fragment: "costPerTick: partitionUpdatesPerTickMax",
       replacement: "costPerTick: Number.MAX_SAFE_INTEGER",
     },

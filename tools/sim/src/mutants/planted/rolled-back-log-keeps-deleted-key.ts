@@ -11,7 +11,7 @@ export default {
   },
   edits: [
     {
-      file: "packages/broker/src/partition/managed-partition.ts",
+      file: "packages/broker/src/lifecycle/managed-partition.ts",
       fragment: "if (isNewEpoch) this.mayBeRolledBack = log.logEnd > log.logStart;",
       replacement: "",
     },

@@ -7,7 +7,7 @@ export default {
   breaks: ["I27"],
   edits: [
     {
-      file: "packages/broker/src/partition/replica-lifecycle.ts",
+      file: "packages/broker/src/lifecycle/replica-lifecycle.ts",
       fragment: "log.truncateFullyAndStartAt(at, snapshot)",
       replacement: "log.truncateFullyAndStartAt(at)",
     },

@@ -6,7 +6,7 @@ import { slowRetryMs } from "../limits.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
-import type { IsrManager } from "../replicate/isr-manager.ts";
+import type { IsrManager } from "../push/isr-manager.ts";
 import type { ManagedPartition } from "./managed-partition.ts";
 
 export interface IsrResignationsOptions {

@@ -1,6 +1,6 @@
 import type { NodeId } from "@sordini/base";
 import type { FollowerReplica } from "../replicas/follower-replica.ts";
-import { pushSizeBytes, type ReplicaPush } from "../replication-stream.ts";
+import { pushSizeBytes, type ReplicaPush } from "../ports/replication-stream.ts";
 import type { ReplicationThrottle } from "./replication-throttle.ts";
 
 export interface WithheldPositionsOptions {

@@ -21,7 +21,7 @@ import {
   reconnectDelayMsMin,
   replicationWindowBytesMax,
 } from "../limits.ts";
-import type { PeerEndpoint, Peers } from "../ports.ts";
+import type { PeerEndpoint, Peers } from "../ports/ports.ts";
 import { type FollowerReplica, followerReplicaOf } from "../replicas/follower-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import {
@@ -29,7 +29,7 @@ import {
   type ReceiverStream,
   type ReplicaPosition,
   type ReplicaPush,
-} from "../replication-stream.ts";
+} from "../ports/replication-stream.ts";
 import { DeferredPushes } from "./deferred-pushes.ts";
 import type { ReplicationThrottle } from "./replication-throttle.ts";
 import { WithheldPositions } from "./withheld-positions.ts";

@@ -12,7 +12,7 @@ import {
 import { partitionOf, type PartitionState } from "@sordini/metadata";
 import { decideUnassignedLog, type UnassignedLogRow } from "@sordini/replication";
 import { asStorageError, type LogId } from "@sordini/storage";
-import type { ColdSpan } from "../cold-log.ts";
+import type { ColdSpan } from "../replicas/cold-log.ts";
 import { type OtherReplicas, pollDelayMs } from "../maintenance/other-replicas.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { possibleLossesOf, prepareDiscard } from "../replicas/quarantine.ts";

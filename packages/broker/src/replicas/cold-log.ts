@@ -5,9 +5,9 @@ import type { Epoch, EpochEnd, Failure, Millis, Offset } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import type { ReplicaFacts } from "@sordini/replication";
 import type { LogSnapshot, ReadRequest, ReadResult, TimedOffset } from "@sordini/storage";
-import type { TimeLookupQueue } from "./admission/time-lookup-queue.ts";
-import type { LoadedAborts } from "./replicas/aborted-batches.ts";
-import type { RetentionHolds } from "./retention-hold.ts";
+import type { TimeLookupQueue } from "../admission/time-lookup-queue.ts";
+import type { LoadedAborts } from "./aborted-batches.ts";
+import type { RetentionHolds } from "../ports/retention-hold.ts";
 
 /**
  * The older part of one partition's log. If its span is 0 to 80 and the local log has 60 to 100,

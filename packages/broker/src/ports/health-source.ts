@@ -6,7 +6,7 @@ import {
   type FeatureFacts,
   type Sample,
 } from "@sordini/model/health";
-import type { Pause } from "./admission/large-requests.ts";
+import type { Pause } from "../admission/large-requests.ts";
 
 /**
  * Contributes facts to a broker's health report. To report something new, add a field to

@@ -32,7 +32,7 @@ import {
   type ReplicationUpdate,
   type SenderEvents,
   type SenderStream,
-} from "../replication-stream.ts";
+} from "../ports/replication-stream.ts";
 import { type AttachKey, attachPush, snapshotTooLarge } from "../replicas/attach-responses.ts";
 import type { DiskRead, AttachState, Followers, PushSender } from "../replicas/followers.ts";
 import { BacklogQueue } from "./backlog-queue.ts";

@@ -1,5 +1,5 @@
 import { type BackgroundScheduler, backgroundOf, type EventLoop, Fifo } from "@sordini/base";
-import type { ReplicaPush } from "../replication-stream.ts";
+import type { ReplicaPush } from "../ports/replication-stream.ts";
 
 /**
  * Applies the pushes of committed records as background work, so that the live pushes of other

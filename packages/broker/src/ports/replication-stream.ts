@@ -11,7 +11,7 @@ import type {
 import type { PartitionRef } from "@sordini/metadata";
 import type { CleaningProgress, TombstoneBounds } from "@sordini/replication";
 import type { LogSnapshot, Outage } from "@sordini/storage";
-import { pushOverheadBytes } from "./limits.ts";
+import { pushOverheadBytes } from "../limits.ts";
 
 // One replication stream connects a leader broker to a follower broker and carries all partitions
 // that the first leads and the second follows. The leader's end is the sender and the follower's

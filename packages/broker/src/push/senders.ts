@@ -1,4 +1,4 @@
-import type { SenderEvents, SenderStream, ReplicationHello } from "../replication-stream.ts";
+import type { SenderEvents, SenderStream, ReplicationHello } from "../ports/replication-stream.ts";
 import {
   Budget,
   type Clock,
@@ -11,7 +11,7 @@ import {
 import type { BrokerDelta } from "@sordini/metadata";
 import { ReplicationSender } from "./sender.ts";
 import { partitionsPerReaderMax, pendingFollowersMax } from "../limits.ts";
-import { checkBrokerHello } from "../controller/broker-identity.ts";
+import { checkBrokerHello } from "../ports/broker-identity.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";

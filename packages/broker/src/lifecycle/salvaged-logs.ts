@@ -3,7 +3,7 @@ import { partitionOf, type PartitionState } from "@sordini/metadata";
 import type { PartitionLog, RangeSource } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { OtherReplicas } from "../maintenance/other-replicas.ts";
-import type { IsrManager } from "../replicate/isr-manager.ts";
+import type { IsrManager } from "../push/isr-manager.ts";
 
 export interface SalvageOptions {
   readonly view: ClusterView;

@@ -15,7 +15,7 @@ import type {
   SessionAccepted,
   SessionHeartbeat,
 } from "@sordini/metadata";
-import type { Caller } from "./admission/caller.ts";
+import type { Caller } from "../admission/caller.ts";
 import type { EncodedCall } from "./peer-calls.ts";
 import type { ReceiverEvents, ReceiverStream, ReplicationHello } from "./replication-stream.ts";
 import type { CallerEvents, CallerStream, PeerHello } from "./peer-stream.ts";

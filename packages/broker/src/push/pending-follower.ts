@@ -3,7 +3,7 @@ import type {
   SenderStream,
   ReplicationHello,
   ReplicationUpdate,
-} from "../replication-stream.ts";
+} from "../ports/replication-stream.ts";
 import {
   type Budget,
   type Failure,

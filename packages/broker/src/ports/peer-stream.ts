@@ -1,5 +1,5 @@
 import type { Epoch, Failure, Millis, NodeId } from "@sordini/base";
-import type { BrokerHello } from "./controller/broker-identity.ts";
+import type { BrokerHello } from "./broker-identity.ts";
 import type { EncodedCall } from "./peer-calls.ts";
 import type { MarkerRequest, VerifyRequest } from "./transaction-ports.ts";
 

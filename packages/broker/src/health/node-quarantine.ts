@@ -10,8 +10,14 @@ import {
 import { type QuarantineKind, quarantineKinds } from "@sordini/model";
 import { asStorageError, type LogId } from "@sordini/storage";
 import * as v from "valibot";
-import { quarantineItemsListedMax, quarantineListMsMax } from "./limits.ts";
-import { partitionFields, type PeerCallRow, peerMethod, quantity, serving } from "./peer-calls.ts";
+import { quarantineItemsListedMax, quarantineListMsMax } from "../limits.ts";
+import {
+  partitionFields,
+  type PeerCallRow,
+  peerMethod,
+  quantity,
+  serving,
+} from "../ports/peer-calls.ts";
 
 /** A `QuarantinedItem` as its node knows it, without the name of its topic. */
 export interface QuarantineEntry {
