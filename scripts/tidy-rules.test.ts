@@ -245,7 +245,7 @@ describe("imports", () => {
       "packages/client/src/index.ts:1: client imports @grpc/grpc-js: " +
         "only nodes speak gRPC; use the services and channels of peers",
       "packages/raft/src/index.ts:2: raft imports level: " +
-        "only the server and Streams open a key-value store; take the KeyValueStore port",
+        "only the Raft store and Streams open a key-value store; take the KeyValueStore port",
     ]);
     check(imports.coresImportNoLibrary, files, [
       "packages/raft/src/index.ts:1: imports node:fs; take a port instead",

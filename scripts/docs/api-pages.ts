@@ -16,7 +16,7 @@ export const sdkSubjects: Readonly<Record<string, Subject>> = {
     title: "Client",
     summary: "`new Client()` connects to a cluster, optionally with TLS and a login.",
     sections: {
-      "Creating a client": ["client.ts", "types/client.ts", "types/probe.ts"],
+      "Creating a client": ["api/client.ts", "types/client.ts", "types/probe.ts"],
       "TLS and SASL": ["types/security.ts"],
     },
   },
@@ -58,7 +58,7 @@ export const sdkSubjects: Readonly<Record<string, Subject>> = {
     sections: {
       "Topics and serdes": [
         "types/topic.ts",
-        "serializers.ts",
+        "serdes/serializers.ts",
         "types/serde.ts",
         "types/standard-schema.ts",
       ],
@@ -130,7 +130,7 @@ export const sdkSubjects: Readonly<Record<string, Subject>> = {
     title: "Errors",
     summary: "These are the errors that the SDK throws, and those that your handlers can throw.",
     sections: {
-      Errors: ["errors.ts", "fatal-errors.ts"],
+      Errors: ["errors.ts", "retries/fatal-errors.ts"],
     },
   },
 };

@@ -1,6 +1,7 @@
 import { type Command, Option } from "commander";
 import type { LogSink } from "@sordini/base";
 import type { ExaminedDirectory, RecoveryMoves, RecoveryPlan } from "@sordini/server";
+import { ServerError } from "@sordini/server-config/server-error";
 import { collected, parseNodeId } from "../arguments/parsers.ts";
 import { describedCommand } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -53,7 +54,7 @@ export function quorumRecover(context: Context): Command {
       ),
     )
     .action(async (paths: readonly string[], options: Options) => {
-      const { executeRecovery, examineDirectories, findInterrupted, planRecovery, ServerError } =
+      const { executeRecovery, examineDirectories, findInterrupted, planRecovery } =
         await import("@sordini/server");
       try {
         const interrupted = findInterrupted(paths);

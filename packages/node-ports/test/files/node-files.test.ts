@@ -113,7 +113,7 @@ async function memoryResults(scenario: { seed: number; steps: number }): Promise
 
 describe("a lock across processes", () => {
   const holder = `
-    import { NodeFiles } from ${JSON.stringify(new URL("../../src/files/node-files.ts", import.meta.url))};
+    import { NodeFiles } from ${JSON.stringify(import.meta.resolve("@sordini/node-ports/files"))};
     const lock = await new NodeFiles().lock(process.argv[1]);
     process.stdout.write("heldBy" in lock ? lock.heldBy : "locked");
     setInterval(() => undefined, 1000);
