@@ -19,17 +19,14 @@ import {
   beginAttach,
   epochEndForConsumer,
   type Follower,
-  type FollowerAction,
   followerDurable,
   noCleaningProgress,
   type Position,
   positionOf,
   pushArrived,
   streamLost,
-  truncated,
 } from "@sordini/replication";
 import {
-  type LogSnapshot,
   type PartitionLog,
   type ReadRequest,
   type ReadResult,
@@ -41,6 +38,12 @@ import type { ColdLog } from "./cold-log.ts";
 import { slowRetryMs } from "../limits.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import { attachResponseOf } from "./attach-responses.ts";
+import {
+  type TruncatedReplica,
+  truncateFollower,
+  type Truncation,
+  type TruncationOptions,
+} from "./follower-truncation.ts";
 import { firstBatchOffset, type PushedRecordSet, validatePushedBatches } from "./pushed-batches.ts";
 import {
   pushSizeBytes,
@@ -50,7 +53,6 @@ import {
 import { readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
 import type { ProducerStateManager } from "./producer-state-manager.ts";
-import { prepareDiscard } from "./quarantine.ts";
 import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
 /** The services that a follower replica needs from the broker, mainly the replication stream. */
@@ -364,35 +366,17 @@ export class FollowerReplica implements Role, ReadableReplica {
   }
 
   /** Truncates the log. When the partition is idle again, `ReplicaLifecycle` calls `follow`. */
-  #truncate(action: Truncation, { producers, fill, isOutdated = false }: TruncationOptions): void {
+  #truncate(action: Truncation, options: TruncationOptions): void {
     this.releaseCredit();
-    const log = this.#log;
-    const follower = this.#state;
-    const at = action.kind === "truncate" ? action.to : action.at;
-    this.#partition.exclusively(async () => {
-      const fields = { partition: this.name, leader: follower.leader, at, logEnd: log.logEnd };
-      const { losses } = follower;
-      const evidence = { at: isOutdated ? log.logEnd : at, provenEnd: at };
-      const span = action.kind === "restart" ? this.cold.span : null;
-      const planned = { ...fields, ...evidence, log, losses, span };
-      let isPrepared = false;
-      // This also cancels a pending deletion, which must not remove what is being quarantined.
-      await this.#producers.whileTruncating(async () => {
-        if (isOutdated && !(await this.#host.verifyLeader(this))) return;
-        isPrepared = await prepareDiscard(planned, this.#host);
-        if (!isPrepared) return;
-        this.#host.log.info("Truncating the log to match the leader", fields);
-        if (action.kind === "restart") return log.truncateFullyAndStartAt(at, producers);
-        await this.#producers
-          .truncateLogTo(at)
-          .catch((error: unknown) => this.#partition.awaitRepair(error));
-      });
-      if (!isPrepared) return truncated(follower, log);
-      if (action.kind === "restart") this.#partition.onLogRestarted();
-      this.#partition.retainCleanedByAll();
-      if (log.online) fill?.(); // A truncation also completes on a log that is being closed.
-      truncated(follower, log);
-    });
+    const replica: TruncatedReplica = {
+      partition: this.#partition,
+      log: this.#log,
+      producers: this.#producers,
+      follower: this.#state,
+      host: this.#host,
+      verifyLeader: () => this.#host.verifyLeader(this),
+    };
+    this.#partition.exclusively(() => truncateFollower(replica, action, options));
   }
 
   /** Raises the log start offset to the leader's, but not above the high watermark (I43). */
@@ -485,16 +469,6 @@ export class FollowerReplica implements Role, ReadableReplica {
     for (const observer of this.#observers) observer.onCommitted();
   }
 }
-
-interface TruncationOptions {
-  readonly producers?: LogSnapshot | null;
-  /** Appends batches right after the truncation. */
-  readonly fill?: () => void;
-  /** True if the log matches the leader's, and is emptied only to be copied again. */
-  readonly isOutdated?: boolean;
-}
-
-type Truncation = Extract<FollowerAction, { readonly kind: "truncate" | "restart" }>;
 
 /** Returns the partition's follower role, or null if it has another role. */
 export function followerReplicaOf(partition: Partition | undefined): FollowerReplica | null {

@@ -9,7 +9,7 @@ const repository = join(import.meta.dirname, "../../../..");
 const decidingPaths = [
   "replication/src/(?!aborted-|transaction-)",
   "broker/src/(lifecycle|maintenance)/",
-  "broker/src/replicas/(quarantine|follower-replica|delete-records)",
+  "broker/src/replicas/(quarantine|follower-replica|follower-truncation|delete-records)",
   "metadata/src/(eligibility|log-comparison|replica-removals)",
   "metadata/src/plan/(elections|log-elections|leadership|moves)",
   "controller/src/log-elections",
