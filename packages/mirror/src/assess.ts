@@ -1,12 +1,9 @@
-// Turns the facts about a topic or a group into its state. It is pure, and the commands share it.
+// Turns the facts about a topic or a group into findings. It is pure, and the commands share it.
+// `advice.ts` puts the findings into words.
 
-import { cli, type CliFlags, pipe } from "@sordini/base/commands";
-import { counted } from "@sordini/base/counted";
 import type { GroupOffset, TopicPartition } from "@sordini/client";
-import { restoreSourceKey } from "@sordini/model";
 import { type Group, offsetOf } from "./groups.ts";
 import { nameOf, offsetIn, type Offsets } from "./side.ts";
-import { describeManualCopy, DivergedError } from "./survey.ts";
 
 export interface PartitionFacts extends TopicPartition {
   /** The first offset that can still be copied. */
@@ -25,7 +22,6 @@ export interface PartitionFacts extends TopicPartition {
 export type Returned = "yes" | "no" | "unknown";
 
 export interface TopicFacts {
-  readonly name: string;
   readonly isMirror: boolean;
   readonly partitions: readonly PartitionFacts[];
   readonly returned: Returned;
@@ -33,151 +29,132 @@ export interface TopicFacts {
   readonly groupsToReturn: readonly string[];
 }
 
-export interface TopicAssessment {
-  readonly name: string;
-  readonly state: "current" | "behind" | "blocked" | "stopped" | "promoted" | "outdated";
-  /** The offsets that the mirror lacks. Null if the topic is not being copied. */
-  readonly lag: number | null;
-  /** The offsets that cannot be copied until an open transaction on the source ends. */
-  readonly undecided?: number;
-  readonly problem: string | null;
+/** The offsets of one partition from `from` up to `to`. It is never empty. */
+export interface OffsetRange extends TopicPartition {
+  readonly from: number;
+  readonly to: number;
 }
 
-const streamsNote = " Set group.protocol=classic first, because Sordini has no streams groups.";
-const lateText = "It has not caught up within --max-lag. See what `mirror run` prints.";
+interface Backlog {
+  /** The offsets that the mirror lacks. */
+  readonly lag: number;
+  /** The offsets that cannot be copied until an open transaction on the source ends. */
+  readonly undecided: number;
+}
 
-/** Returns a topic's state. Only `current` and `promoted` come without a problem. */
-export function assessTopic(facts: TopicFacts): TopicAssessment {
-  const { name, partitions } = facts;
-  const different = partitions.find(({ differs }) => differs);
+export type TopicFinding =
+  | (Backlog & { readonly state: "current" | "behind" })
+  /** The copy has reached a transaction that is open in this partition. */
+  | (Backlog & { readonly state: "blocked"; readonly at: PartitionFacts })
+  /** The source's log of this partition does not continue the copy. */
+  | { readonly state: "stopped"; readonly at: PartitionFacts }
+  | { readonly state: "promoted" }
+  | OutdatedFinding;
+
+/** A client has written to the source since the promotion. */
+export interface OutdatedFinding extends Pick<TopicFacts, "returned" | "groupsToReturn"> {
+  readonly state: "outdated";
+  readonly written: readonly PartitionFacts[];
+}
+
+export function assessTopic(facts: TopicFacts): TopicFinding {
+  const { partitions, returned, groupsToReturn } = facts;
+  const different = partitions.filter(({ differs }) => differs);
   if (!facts.isMirror) {
-    if (different === undefined) return { name, state: "promoted", lag: null, problem: null };
-    return { name, state: "outdated", lag: null, problem: describeOutdated(facts) };
+    if (different.length === 0) return { state: "promoted" };
+    return { state: "outdated", written: different, returned, groupsToReturn };
   }
-  const lost = different ?? partitions.find(({ end, stableEnd }) => end > stableEnd);
-  const error = lost && new DivergedError(lost, lost.end);
-  if (error) return { name, state: "stopped", lag: null, problem: error.message };
+  const lost = different[0] ?? partitions.find(({ end, stableEnd }) => end > stableEnd);
+  if (lost !== undefined) return { state: "stopped", at: lost };
   const sum = (count: (each: PartitionFacts) => number) =>
     partitions.reduce((total, each) => total + Math.max(0, count(each)), 0);
   const lag = sum(({ goal, start, end }) => goal - Math.max(start, end));
   const undecided = sum(({ sourceEnd, stableEnd }) => sourceEnd - stableEnd);
   const late = partitions.filter(({ end, goal }) => end < goal);
-  if (late.length === 0) return { name, state: "current", lag, undecided, problem: null };
+  if (late.length === 0) return { state: "current", lag, undecided };
   const open = late.find(
     (at) => at.stableEnd < at.sourceEnd && at.stableEnd <= Math.max(at.start, at.end),
   );
-  if (!open) return { name, state: "behind", lag, undecided, problem: lateText };
-  const problem =
-    `${nameOf(open)} has an open transaction on the source, which holds back every record from ` +
-    `offset ${open.stableEnd}. Wait until it ends or times out, and run the command again.`;
-  return { name, state: "blocked", lag, undecided, problem };
+  if (open === undefined) return { state: "behind", lag, undecided };
+  return { state: "blocked", lag, undecided, at: open };
 }
 
-function describeOutdated({ name, partitions, returned, groupsToReturn }: TopicFacts): string {
-  const written = partitions
-    .filter(({ differs }) => differs)
-    .map((at) => `${nameOf(at)} (${counted(at.sourceEnd - at.end, "offset")} from ${at.end})`);
-  const restart =
-    "delete the topic on Sordini, which also deletes its groups' offsets, and start " +
-    "`sordini mirror run`.";
-  const again =
-    groupsToReturn.length === 0
-      ? `To move again, stop its clients on Sordini, repeat this check, ${restart}`
-      : "Before you move again, stop these groups, and return their offsets with " +
-        `\`sordini mirror back\`: ${groupsToReturn.join(", ")}.`;
-  const advice = {
-    yes: `It also has every record that was written on Sordini. ${again}`,
-    no:
-      "Sordini also has records that `back` has not returned. To keep the source, stop the " +
-      "clients on Sordini, and run `sordini mirror back`. If it refuses, follow its advice. " +
-      `Only then ${restart}`,
-    unknown:
-      "Retention or compaction hides whether Sordini's records have returned. Continue only if " +
-      "`back` has exited with 0 and no client has run on Sordini since, or if you have copied " +
-      `the records and the groups' offsets by hand. Then ${restart}`,
-  }[returned];
-  return (
-    `The source has records after the promotion, in ${written.join(", ")}. ${advice} To stay on ` +
-    "Sordini instead, move the source's clients, copy their records once, and close the way back " +
-    `with \`${cli("config delete", [{ topic: name }, restoreSourceKey])}\`. ` +
-    describeManualCopy(name)
-  );
-}
+type PartitionOffset = TopicPartition & { readonly offset: number };
 
 export interface Bounds {
   /** The source's ends. */
   readonly ends: Offsets;
   readonly cuts: Offsets;
   /** The starts of the copies that start later than the source. */
-  readonly starts: readonly (TopicPartition & { readonly offset: number })[];
-  readonly sourceOption: CliFlags;
+  readonly starts: readonly PartitionOffset[];
 }
 
-/**
- * Compares a group on the source with the same one on Sordini, which must have been read first.
- * Every row that applies is a finding, and the first one is the group's state.
- */
-export function assessGroup(original: Group, copy: Group | undefined, bounds: Bounds) {
-  const { group: name, otherTopics, isQueue } = original;
-  const { cuts, starts } = bounds;
+export type GroupFinding =
+  /** It has members on both clusters. */
+  | { readonly state: "split" }
+  /** It has members on Sordini, which lacks its last offsets. */
+  | { readonly state: "early" }
+  /** It has higher offsets on Sordini, without a sign that it has moved. */
+  | { readonly state: "ahead"; readonly skipped: readonly OffsetRange[] }
+  /** It has members on the source. */
+  | { readonly state: "running" }
+  /** It has members only on Sordini, or has committed there beyond a cut. */
+  | { readonly state: "moved"; readonly hasMembers: boolean }
+  /** It has lower offsets on Sordini in a promoted topic, where nothing copies them any more. */
+  | { readonly state: "stale"; readonly repeated: readonly OffsetRange[] }
+  /** Its offsets lie before the start of the copy. */
+  | { readonly state: "too-old"; readonly missed: readonly OffsetRange[] }
+  /** It also has offsets in topics without a copy. */
+  | { readonly state: "partial" }
+  /** It is a queue, whose offsets only the promotion copies. */
+  | { readonly state: "queue" }
+  /** It has lower offsets in a mirror, which `run` will raise. */
+  | { readonly state: "behind" };
+
+export interface GroupAssessment {
+  readonly original: Group;
+  readonly hasMoved: boolean;
+  /** The first one is the group's state. A group without any is ready to move. */
+  readonly findings: readonly GroupFinding[];
+}
+
+/** Compares a group on the source with the same one on Sordini, which must have been read first. */
+export function assessGroup(
+  original: Group,
+  copy: Group | undefined,
+  { ends, cuts, starts }: Bounds,
+): GroupAssessment {
   const [theirs, ours] = [[...original.offsets.values()], [...(copy?.offsets.values() ?? [])]];
   const isHere = copy?.hasMembers === true;
   const hasMoved = isHere || ours.some((at) => at.offset > (cuts.get(nameOf(at)) ?? Infinity));
-  const behind = findBehind(original, copy, bounds.ends);
+  const behind = findBehind(original, copy, ends);
   const stale = behind.filter((at) => cuts.has(nameOf(at)));
-  const repeated = describeRanges(stale, (at) => [offsetOf(copy, at), at.offset]);
-  const skipped = describeRanges(ours, (at) => [offsetOf(original, at), at.offset]);
-  const nextOf = (at: TopicPartition) => Math.max(offsetOf(original, at), offsetOf(copy, at));
+  const skipped = rangesUpTo(ours, (at) => offsetOf(original, at));
   const topics = new Set(theirs.map(({ topic }) => topic));
   const shortened = starts.filter(({ topic }) => topics.has(topic));
-  const missed = describeRanges(shortened, (at) => [nextOf(at), at.offset]);
-  // Copying all the offsets of a group that has moved would rewind it in its other partitions.
-  const command =
-    isQueue || hasMoved
-      ? cli(isQueue ? "queue reset" : "group reset")
-      : pipe(
-          cli("group lag", [name], { ...bounds.sourceOption, o: "json" }),
-          cli("group reset", [name], { "from-file": "-" }),
-        );
-  const reset = `Give it the source's offsets with \`${command}\``;
-  const ahead =
-    "It is ahead on Sordini. If it has moved, start it again, and do not reset it. Otherwise it " +
-    `would skip ${skipped}. ${reset}, and use \`delete-offsets\` where the source has none.`;
-  const old =
-    `It would skip ${missed}, which the copy lacks. Let it catch up on the source, or accept ` +
-    "that with `sordini group reset` there.";
-  const partial =
-    `It also has offsets in ${otherTopics.join(", ")}, and may skip records there. Mirror those, ` +
-    "and check with `status --group`. If it no longer reads them on the source, run " +
-    `\`${cli("group delete-offsets", [name], { topic: otherTopics, ...bounds.sourceOption })}\`.`;
-  const lagging =
-    `It may repeat ${repeated || "records"} on Sordini. ${reset}. But in an outdated topic, ` +
-    "that skips records, because the same offsets hold different ones.";
-  const waits = isQueue && theirs.some((at) => !cuts.has(nameOf(at)));
-  const rows = [
-    ["split", isHere && original.hasMembers, "It has members on both clusters."],
-    ["early", isHere && behind.length > 0, "Stop it on Sordini, which lacks its last offsets."],
-    ["ahead", !hasMoved && skipped, ahead],
-    ["running", original.hasMembers, "It has members on the source. Stop them first."],
-    ["moved", isHere && !original.hasMembers, "It has members on Sordini."],
-    ["stale", stale.length > 0, lagging],
-    ["too-old", !isHere && missed, old],
-    ["partial", otherTopics.length > 0, partial],
-    ["queue", waits, "Its workers can start on Sordini after the promotion."],
-    ["behind", !isHere && !waits && behind.length > stale.length, "It is not copied yet."],
-    ["moved", hasMoved && !isHere, "It has run on Sordini since the promotion."],
-  ] as const;
-  const findings = rows.flatMap(([state, applies, text]) => (applies ? { state, text } : []));
-  const advice = findings.map(({ text }) => text).join(" ") || "It can start on Sordini.";
-  const note = original.isStreams && !hasMoved ? streamsNote : "";
-  const states = findings.map(({ state }) => state);
-  return {
-    name,
-    state: states[0] ?? "ready",
-    findings: states,
-    advice: advice + note,
-    otherTopics,
-  };
+  const nextOf = (at: TopicPartition) => Math.max(offsetOf(original, at), offsetOf(copy, at));
+  const missed = rangesUpTo(shortened, nextOf);
+  const waits = original.isQueue && theirs.some((at) => !cuts.has(nameOf(at)));
+
+  const findings: GroupFinding[] = [];
+  if (isHere && original.hasMembers) findings.push({ state: "split" });
+  if (isHere && behind.length > 0) findings.push({ state: "early" });
+  if (!hasMoved && skipped.length > 0) findings.push({ state: "ahead", skipped });
+  if (original.hasMembers) findings.push({ state: "running" });
+  if (isHere && !original.hasMembers) findings.push({ state: "moved", hasMembers: true });
+  if (stale.length > 0) {
+    findings.push({ state: "stale", repeated: rangesUpTo(stale, (at) => offsetOf(copy, at)) });
+  }
+  if (!isHere && missed.length > 0) findings.push({ state: "too-old", missed });
+  if (original.otherTopics.length > 0) findings.push({ state: "partial" });
+  if (waits) findings.push({ state: "queue" });
+  if (!isHere && !waits && behind.length > stale.length) findings.push({ state: "behind" });
+  if (hasMoved && !isHere) findings.push({ state: "moved", hasMembers: false });
+  return { original, hasMoved, findings };
+}
+
+export function hasFinding({ findings }: GroupAssessment, state: GroupFinding["state"]): boolean {
+  return findings.some((finding) => finding.state === state);
 }
 
 /** Returns the source's offsets that the group has not reached on Sordini. */
@@ -190,22 +167,27 @@ export function findBehind(original: Group, copy: Group | undefined, ends: Offse
 /** One of Sordini's groups, with its offsets translated to the source's. */
 export type ReturningGroup = Group & { readonly translated: readonly GroupOffset[] };
 
-/** Returns a group's state on the way back, and the offsets that the source lacks. */
-export function assessReturn(copy: ReturningGroup, original: Group | undefined) {
-  const offsets = copy.translated.filter((each) => each.offset > offsetOf(original, each));
-  if (offsets.length > 0 && original?.hasMembers) return { state: "early", offsets } as const;
-  if (copy.hasMembers) return { state: "running", offsets } as const;
-  return { state: offsets.length > 0 ? "ready" : "returned", offsets } as const;
+export interface ReturnFinding {
+  readonly state: "early" | "running" | "ready" | "returned";
+  /** The offsets that the source lacks. */
+  readonly offsets: GroupOffset[];
 }
 
-/** Formats the first few ranges that are not empty, as "orders-0 from 3 to 7". */
-export function describeRanges<T extends TopicPartition>(
-  partitions: readonly T[],
-  rangeOf: (each: T) => [from: number, to: number],
-): string {
-  const all = partitions.flatMap((each) => {
-    const [from, to] = rangeOf(each);
-    return to > Math.max(0, from) ? `${nameOf(each)} from ${Math.max(0, from)} to ${to}` : [];
+/** Returns a group's state on the way back. */
+export function assessReturn(copy: ReturningGroup, original: Group | undefined): ReturnFinding {
+  const offsets = copy.translated.filter((each) => each.offset > offsetOf(original, each));
+  if (offsets.length > 0 && original?.hasMembers) return { state: "early", offsets };
+  if (copy.hasMembers) return { state: "running", offsets };
+  return { state: offsets.length > 0 ? "ready" : "returned", offsets };
+}
+
+/** Returns the range from `startOf` a partition up to its offset, wherever that is not empty. */
+export function rangesUpTo(
+  ends: readonly PartitionOffset[],
+  startOf: (at: TopicPartition) => number,
+): OffsetRange[] {
+  return ends.flatMap(({ topic, partition, offset: to }) => {
+    const from = Math.max(0, startOf({ topic, partition }));
+    return to > from ? { topic, partition, from, to } : [];
   });
-  return all.slice(0, 3).join(", ") + (all.length > 3 ? ` and ${all.length - 3} more` : "");
 }

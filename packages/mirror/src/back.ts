@@ -5,7 +5,8 @@ import { portableMetadataOf } from "@sordini/model";
 import { appsAmong } from "@sordini/model/internal-topics";
 import { schemasTopic } from "@sordini/model/schemas";
 import { eachConcurrently } from "@sordini/object-storage/restore";
-import { assessReturn, describeRanges, type ReturningGroup } from "./assess.ts";
+import { describeManualCopy, describeReturn } from "./advice.ts";
+import { assessReturn, type ReturningGroup } from "./assess.ts";
 import { checkScheduled, checkTopics, queueNote, readBoth, stillMs } from "./checks.ts";
 import { asMirrorError, MirrorError, refuseIfAny } from "./errors.ts";
 import { denialsAmong, type Group, offsetOf, readGroups } from "./groups.ts";
@@ -14,7 +15,6 @@ import { PartitionReturn } from "./partition-return.ts";
 import { type Clusters, nameOf, offsetIn, type Offsets } from "./side.ts";
 import {
   cutOf,
-  describeManualCopy,
   describeTopics,
   type Pair,
   partitionsOf,
@@ -229,19 +229,13 @@ async function printPlan(operator: Operator, clusters: Clusters, plan: Plan): Pr
   const originals = await readGroups(clusters, "source", plan);
   const rows = plan.groups.map((copy) => {
     const original = originals.get(copy.group);
-    const { state, offsets } = assessReturn(copy, original);
-    const moves = describeRanges(offsets, (each) => [offsetOf(original, each), each.offset]);
+    const finding = assessReturn(copy, original);
+    const advice = describeReturn(finding, original);
     const isFurther = copy.translated.some((each) => offsetOf(original, each) > each.offset);
-    const advice = {
-      early: "Stop it on the source.",
-      running: "Stop it on Sordini before the last pass.",
-      ready: `This moves ${moves || "its offsets"}.`,
-      returned: "The source already has these offsets, or later ones.",
-    }[state];
     const hasRun = [...copy.offsets].some(
       ([at, it]) => it.offset > (plan.cuts.get(at) ?? Infinity),
     );
-    return { name: copy.group, state, advice, isFurther, hasRun };
+    return { name: copy.group, state: finding.state, advice, isFurther, hasRun };
   });
   await operator.showGroups(rows);
   refuseEarlyGroups(plan, originals);

@@ -3,6 +3,7 @@
 import { counted } from "@sordini/base/counted";
 import { SordiniError } from "@sordini/client";
 import { eachConcurrently } from "@sordini/object-storage/restore";
+import { reportTopic } from "./advice.ts";
 import { assessGroup, assessTopic, type PartitionFacts, type Returned } from "./assess.ts";
 import { Comparison } from "./comparison.ts";
 import {
@@ -59,7 +60,7 @@ export async function checkTopics(
       ? await checkReturned(clusters, pair, await (groups ??= readBoth(clusters, { ends: starts })))
       : { returned: "unknown" as const, groupsToReturn: [], matchedEnds: [] };
     for (const each of partitions) each.end = returns.matchedEnds[each.partition] ?? each.end;
-    topics.push(assessTopic({ name, isMirror, partitions, ...returns }));
+    topics.push(reportTopic(name, assessTopic({ isMirror, partitions, ...returns })));
   }
   return topics;
 }
@@ -105,15 +106,16 @@ async function checkReturned(clusters: Clusters, pair: Pair, { copies, originals
 /** Assesses the source's groups that read these topics, or `only` one, in all their mirrors. */
 export async function checkGroups(clusters: Clusters, pairs: readonly Pair[], only?: string) {
   const narrow = await checkGroupsIn(clusters, pairs, only);
-  const { mirrors, promoted } = await surveyOthers(clusters, narrow.groups);
+  const originals = narrow.groups.map(({ original }) => original);
+  const { mirrors, promoted } = await surveyOthers(clusters, originals);
   if (mirrors.length + promoted.length === 0) return narrow;
-  const names = new Set(narrow.groups.map(({ name }) => name));
+  const names = new Set(originals.map(({ group }) => group));
   const { groups } = await checkGroupsIn(clusters, [...pairs, ...mirrors, ...promoted], only);
-  return { ...narrow, groups: groups.filter(({ name }) => names.has(name)) };
+  return { ...narrow, groups: groups.filter(({ original }) => names.has(original.group)) };
 }
 
 async function checkGroupsIn(clusters: Clusters, pairs: readonly Pair[], only?: string) {
-  const { source, target, sourceOption } = clusters;
+  const { source, target } = clusters;
   const all = pairs.flatMap((pair) => partitionsOf(pair.original).map((at) => ({ ...at, pair })));
   const copied = all.filter(({ pair, partition }) => partition < pair.copy.partitions);
   const ours = await target.offsets(copied, "start");
@@ -134,7 +136,7 @@ async function checkGroupsIn(clusters: Clusters, pairs: readonly Pair[], only?: 
   }
   const { copies, originals } = await readBoth(clusters, { ends: theirs, only });
   // The ends come last, so that they cover every commit that was read.
-  const bounds = { starts, cuts, sourceOption, ends: await source.offsets(all, "end") };
+  const bounds = { starts, cuts, ends: await source.offsets(all, "end") };
   const readers = only === undefined ? readersAmong(originals) : [...originals.values()];
   const groups = readers.map((each) => assessGroup(each, copies.get(each.group), bounds));
   return { groups, warnings: [...warnings, ...denialsAmong(originals)] };

@@ -1,8 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { unreachable } from "@sordini/base";
 import { inBytes, inLongTime } from "@sordini/base/amounts";
 import { counted } from "@sordini/base/counted";
 import { formatMirrorMark, restorePendingKey, restoreSourceKey } from "@sordini/model";
 import { eachConcurrently } from "@sordini/object-storage/restore";
+import { reportGroup } from "./advice.ts";
+import { type GroupFinding, hasFinding } from "./assess.ts";
 import { checkGroups, checkScheduled, checkTopics, queueNote, stillMs } from "./checks.ts";
 import { Copier } from "./copier.ts";
 import { MirrorError, refuseIfAny } from "./errors.ts";
@@ -186,22 +189,46 @@ function describeWayBack(copy: Topic): string {
 /** Prints the source's groups, and returns the warnings about them. */
 async function printGroups(operator: Operator, clusters: Clusters, pairs: readonly Pair[]) {
   const { groups, warnings } = await checkGroups(clusters, pairs);
-  // Repeating a promotion does not ask again for what the first one has accepted.
   const isRepeat = !pairs.some(({ copy }) => copy.isMirror);
-  const risks = isRepeat ? ["stale"] : ["stale", "early", "ahead", "running", "too-old"];
-  await operator.showGroups(groups);
-  for (const { name, findings, advice } of groups) {
-    if (findings.some((each) => risks.includes(each))) warnings.push(`Group "${name}": ${advice}`);
-    // Moving a few topics at a time is normal, so this warning needs no confirmation.
-    else if (findings.includes("partial"))
-      await operator.print([`Warning: Group "${name}": ${advice}`]);
+  const reports = groups.map((each) => reportGroup(each, clusters.sourceOption));
+  await operator.showGroups(reports);
+  for (const { name, findings, advice } of reports) {
+    const concerns = new Set(findings.map((state) => concernOf(state, { isRepeat })));
+    const warning = `Group "${name}": ${advice}`;
+    if (concerns.has("confirm")) warnings.push(warning);
+    else if (concerns.has("warn")) await operator.print([`Warning: ${warning}`]);
   }
   await operator.print([
     `Found ${counted(groups.length, "group")}. The source's ACLs can hide others.`,
     ...(isRepeat ? [] : ["The promotion copies the offsets of those that are behind."]),
-    ...(groups.some(({ findings }) => findings.includes("queue")) ? [queueNote] : []),
+    ...(groups.some((each) => hasFinding(each, "queue")) ? [queueNote] : []),
   ]);
   return warnings;
+}
+
+/** Returns whether a finding needs the user's confirmation, only a warning, or neither. */
+function concernOf(state: GroupFinding["state"], { isRepeat }: { readonly isRepeat: boolean }) {
+  switch (state) {
+    case "stale":
+      return "confirm";
+    case "early":
+    case "ahead":
+    case "running":
+    case "too-old":
+      // Repeating a promotion does not ask again for what the first one has accepted.
+      return isRepeat ? "none" : "confirm";
+    case "partial":
+      // Moving a few topics at a time is normal.
+      return "warn";
+    // A group that is `split` is also `running`.
+    case "split":
+    case "moved":
+    case "queue":
+    case "behind":
+      return "none";
+    default:
+      return unreachable(state);
+  }
 }
 
 function checkReplicas({ name, original, copy }: Pair): string[] {

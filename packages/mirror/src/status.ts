@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { findBehind } from "./assess.ts";
+import { reportGroup } from "./advice.ts";
+import { findBehind, hasFinding } from "./assess.ts";
 import { checkGroups, checkTopics } from "./checks.ts";
 import { MirrorError } from "./errors.ts";
 import { type GroupScope, readersAmong, readGroups, unrelatedPerPoll } from "./groups.ts";
@@ -30,11 +31,12 @@ export async function status(clusters: Clusters, options: StatusOptions) {
   const checked = await checkGroups(clusters, pairs, only);
   for (const warning of checked.warnings) clusters.warn(warning);
   const groups = checked.groups.map((each) => {
-    const { name, state, findings, advice } = each;
+    const report = reportGroup(each, clusters.sourceOption);
+    const { name, state, findings, advice } = report;
     if (isPlain && state === "ahead") clusters.warn(`Group "${name}": ${advice}`);
     const fails = isPlain ? state === "split" : findings.some((finding) => finding !== "moved");
-    const delay = late.includes(name) && findings.includes("behind") ? lateGroupText : null;
-    return { ...each, problem: delay ?? (fails ? advice : null) };
+    const delay = late.includes(name) && hasFinding(each, "behind") ? lateGroupText : null;
+    return { ...report, problem: delay ?? (fails ? advice : null) };
   });
   const topics = await checkTopics(clusters, pairs, reached);
   for (const each of unpaired(found)) topics.push({ ...each, state: "stopped", lag: null });

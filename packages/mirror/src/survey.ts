@@ -1,6 +1,5 @@
 // Every command starts by pairing the topics of both clusters. The marks are the only state.
 
-import { cli, pipe } from "@sordini/base/commands";
 import { SordiniError, type TopicListing, type TopicPartition } from "@sordini/client";
 import type { PartitionWithId } from "@sordini/client/internal";
 import {
@@ -9,10 +8,10 @@ import {
   restorePendingKey,
   restoreSourceKey,
 } from "@sordini/model";
-import { schemasTopic } from "@sordini/model/schemas";
+import { describeDivergence, freshCopyAdvice } from "./advice.ts";
 import { MirrorError } from "./errors.ts";
 import type { Group } from "./groups.ts";
-import { type Clusters, nameOf, type Side } from "./side.ts";
+import { type Clusters, type Side } from "./side.ts";
 
 /** The settings that decide how long records exist. No topic is copied without them. */
 export const retentionKeys = [
@@ -45,37 +44,11 @@ const translations: ReadonlyMap<string, string> = new Map([
   ["compression.type=none", "producer"],
 ]);
 
-export const freshCopyAdvice =
-  "To keep the copy, use `sordini mirror promote --force --topics TOPIC`. For a fresh one, " +
-  "delete the topic on Sordini, which also deletes the offsets of groups that have moved.";
-
 /** The source's log no longer continues the copy, so waiting cannot help. */
 export class DivergedError extends MirrorError {
   constructor(partition: TopicPartition, end: number) {
-    super(
-      `The source's log of ${nameOf(partition)} does not continue the copy at offset ${end}. It ` +
-        `has lost records, as after an unclean leader election. ${freshCopyAdvice}`,
-    );
+    super(describeDivergence(partition, end));
   }
-}
-
-/** Copying the records of `_schemas` could give a schema id two meanings. */
-export function describeManualCopy(topic: string): string {
-  if (topic === schemasTopic) {
-    return (
-      "In the registry you keep, run `sordini schema mode SUBJECT --set IMPORT --force`, add " +
-      "each missing schema with `sordini schema register --id`, and end the mode with --clear."
-    );
-  }
-  const range = { b: "FROM", p: "PARTITION", from: "OFFSET", "exit-at-end": true };
-  const copy = pipe(
-    cli("consume", [topic], { ...range, decode: "never", o: "jsonl" }),
-    cli("produce", [topic], { b: "TO", i: "jsonl", "keep-partition": true }),
-  );
-  return (
-    `Copy missing records with \`${copy}\`. ` +
-    "That repeats any which the other cluster has, so compare both logs first."
-  );
 }
 
 export interface Topic extends TopicListing {

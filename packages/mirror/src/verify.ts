@@ -1,10 +1,11 @@
 import { counted } from "@sordini/base/counted";
 import { eachConcurrently } from "@sordini/object-storage/restore";
+import { freshCopyAdvice } from "./advice.ts";
 import { checkTopics } from "./checks.ts";
 import { Comparison } from "./comparison.ts";
 import type { Operator } from "./operator.ts";
 import type { Clusters } from "./side.ts";
-import { freshCopyAdvice, partitionsOf, surveySome, unpaired } from "./survey.ts";
+import { partitionsOf, surveySome, unpaired } from "./survey.ts";
 
 export interface VerifiedTopic {
   readonly name: string;

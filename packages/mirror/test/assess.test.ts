@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { assessGroup, assessTopic, describeRanges } from "../src/assess.ts";
+import { describeManualCopy, describeRanges, reportGroup, reportTopic } from "../src/advice.ts";
+import { assessGroup, assessTopic } from "../src/assess.ts";
 import { copyGroups, type Group } from "../src/groups.ts";
 import type { Clusters } from "../src/side.ts";
-import { describeManualCopy } from "../src/survey.ts";
 
 const at = { topic: "t", partition: 0 };
 const level = { ...at, start: 0, end: 5, goal: 5, sourceEnd: 5, stableEnd: 5, differs: false };
-const topic = { name: "t", isMirror: true, returned: "yes", groupsToReturn: [] } as const;
+const topic = { isMirror: true, returned: "yes", groupsToReturn: [] } as const;
 
 test.for([
   ["current", {}],
@@ -18,14 +18,15 @@ test.for([
   ["stopped", { differs: true }],
 ] as const)("a mirror is %s with %o", ([state, facts]) => {
   const partitions = [{ ...level, ...facts }];
-  const result = assessTopic({ ...topic, partitions });
+  const result = reportTopic("t", assessTopic({ ...topic, partitions }));
   expect([result.state, result.problem === null]).toEqual([state, state === "current"]);
 });
 
 test("only a partition with an open transaction is blamed for one", () => {
   const emptied = { ...level, end: 0, start: 5 };
   const partitions = [emptied, { ...level, partition: 1, goal: 9, sourceEnd: 9 }];
-  expect(assessTopic({ ...topic, partitions }).problem).toMatch("t-1 has an open transaction");
+  const finding = assessTopic({ ...topic, partitions });
+  expect(reportTopic("t", finding).problem).toMatch("t-1 has an open transaction");
 });
 
 function groupOf({ offset = 3, ...facts }: Partial<Group> & { offset?: number }): Group {
@@ -34,12 +35,7 @@ function groupOf({ offset = 3, ...facts }: Partial<Group> & { offset?: number })
   return { ...listed, offsets, otherTopics: [], denial: null, ...facts };
 }
 
-const mirrored = {
-  ends: new Map([["t-0", 5]]),
-  cuts: new Map(),
-  starts: [],
-  sourceOption: { b: "k:1" },
-};
+const mirrored = { ends: new Map([["t-0", 5]]), cuts: new Map(), starts: [] };
 const since = (partition: number) => ({ ...mirrored, starts: [{ ...at, partition, offset: 5 }] });
 const promoted = { ...mirrored, cuts: mirrored.ends };
 const running = { hasMembers: true };
@@ -63,13 +59,31 @@ test.for([
   ["early", "Stop it on Sordini", { offset: 4 }, running, mirrored],
   ["split", "both clusters", running, running, mirrored],
 ] as const)("a group is %s: %s", ([state, advice, original, copy, bounds]) => {
-  const result = assessGroup(groupOf(original), groupOf(copy), bounds);
+  const result = reportGroup(assessGroup(groupOf(original), groupOf(copy), bounds), { b: "k:1" });
   expect(result).toMatchObject({ state, advice: expect.stringContaining(advice) });
 });
 
+test("a group has every finding that applies, and its report keeps their order", () => {
+  const original = groupOf({ ...running, otherTopics: ["u"] });
+  const assessment = assessGroup(original, groupOf({ offset: 2 }), promoted);
+  expect(assessment.findings).toEqual([
+    { state: "running" },
+    { state: "stale", repeated: [{ ...at, from: 2, to: 3 }] },
+    { state: "partial" },
+  ]);
+  expect(reportGroup(assessment, {})).toEqual({
+    name: "g",
+    state: "running",
+    findings: ["running", "stale", "partial"],
+    advice: expect.stringMatching(/^It has members.* It may repeat.* It also has offsets in u/),
+    otherTopics: ["u"],
+  });
+});
+
 test("a group's many partitions fit on one line", () => {
-  const partitions = Array.from({ length: 2000 }, (_, partition) => ({ ...at, partition }));
-  expect(describeRanges(partitions, () => [1, 2])).toMatch(/t-2 from 1 to 2 and 1997 more$/);
+  const range = { ...at, from: 1, to: 2 };
+  const ranges = Array.from({ length: 2000 }, (_, partition) => ({ ...range, partition }));
+  expect(describeRanges(ranges)).toMatch(/t-2 from 1 to 2 and 1997 more$/);
 });
 
 test("schemas are not to be copied as records", () => {
