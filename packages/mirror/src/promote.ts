@@ -164,7 +164,7 @@ async function printTopics(operator: Operator, copies: readonly Topic[], ends: O
   );
   await operator.print([
     "The last pass of `back` rereads everything since the promotion, while your applications are " +
-      "stopped. That takes about 22 s for three million records.",
+      "stopped.",
   ]);
 }
 
