@@ -79,42 +79,18 @@ const text = 'import "./string.ts"';
 
 describe("functionsOf", () => {
   test.each([
-    [
-      "a declaration",
-      "function f(a: A, b: Map<string, number>): void {\n}\n",
-      "2 lines, 2 parameters",
-    ],
-    [
-      "a method with a union type",
-      "class C { m(a = [1, 2]): A | undefined {\n\n} }",
-      "3 lines, 1 parameters",
-    ],
-    ["an object as return type", "function f(): { a: number } {\n}", "2 lines, 0 parameters"],
-    ["a type guard", "function f(x: unknown): x is Foo<A> {\n}", "2 lines, 1 parameters"],
-    ["an array as return type", "function f(): readonly A[] {\n}", "2 lines, 0 parameters"],
-    [
-      "an arrow with a body",
-      "const f = async (a): Promise<void> => {\n};",
-      "2 lines, 1 parameters",
-    ],
-    [
-      "an arrow with an expression",
-      "const f = ({ a, b }, c) =>\n  g(a,\n b);",
-      "3 lines, 2 parameters",
-    ],
-    [
-      "a constructor",
-      "class C { constructor(a: A, b: B, c: C, d: D) {\n} }",
-      "2 lines, 4 parameters",
-    ],
-    [
-      "a callback among parameters",
-      "function f(a: (x: X, y: Y) => Z, b: B) {}",
-      "1 lines, 2 parameters",
-    ],
+    ["a declaration", "function f(a: A, b: Map<string, number>): void {\n}\n", 2],
+    ["a method with a union type", "class C { m(a = [1, 2]): A | undefined {\n\n} }", 3],
+    ["an object as return type", "function f(): { a: number } {\n}", 2],
+    ["a type guard", "function f(x: unknown): x is Foo<A> {\n}", 2],
+    ["an array as return type", "function f(): readonly A[] {\n}", 2],
+    ["an arrow with a body", "const f = async (a): Promise<void> => {\n};", 2],
+    ["an arrow with an expression", "const f = ({ a, b }, c) =>\n  g(a,\n b);", 3],
+    ["a constructor", "class C { constructor(a: A, b: B, c: C, d: D) {\n} }", 2],
+    ["a callback among parameters", "function f(a: (x: X, y: Y) => Z, b: B) {}", 1],
   ])("%s", (_name, source, expected) => {
     const [longest] = scan(source).functions.toSorted((a, b) => b.lines - a.lines);
-    expect(`${longest?.lines} lines, ${longest?.parameters} parameters`).toBe(expected);
+    expect(longest?.lines).toBe(expected);
   });
 
   test.each(["if (a) {\n}", "for (const a of b) {\n}", "a ? f(b) : c;", "f(a, b, c, d);"])(
@@ -239,17 +215,13 @@ describe("imports", () => {
       ...manifest("client"),
       ...manifest("raft"),
       "packages/client/src/index.ts": `import "@grpc/grpc-js";\nimport "node:net";\n`,
-      "packages/raft/src/index.ts": `import "node:fs";\nimport "level";\n`,
+      "packages/raft/src/index.ts": `import "node:fs";\nrequire("level");\n`,
     };
     check(imports.librariesStayConfined, files, [
       "packages/client/src/index.ts:1: client imports @grpc/grpc-js: " +
         "only nodes speak gRPC; use the services and channels of peers",
       "packages/raft/src/index.ts:2: raft imports level: " +
         "only the Raft store and Streams open a key-value store; take the KeyValueStore port",
-    ]);
-    check(imports.coresImportNoLibrary, files, [
-      "packages/raft/src/index.ts:1: imports node:fs; take a port instead",
-      "packages/raft/src/index.ts:2: imports level; take a port instead",
     ]);
   });
 
@@ -296,18 +268,14 @@ describe("imports", () => {
 });
 
 describe("text", () => {
-  test("files above their limit; a test may be longer; generated code is not counted", () => {
+  test("a long style sheet", () => {
     const files = {
-      ...manifest("raft"),
-      "packages/raft/src/long.ts": lines(501),
-      "packages/raft/src/short.ts": lines(500),
-      "packages/raft/src/generated/huge.js": lines(5000),
-      "packages/raft/test/long.test.ts": lines(801),
-      "packages/raft/test/short.test.ts": lines(800),
+      ...manifest("console"),
+      "packages/console/src/long.css": lines(501, "a {}"),
+      "packages/console/src/short.css": lines(500, "a {}"),
     };
-    check(text.filesAreShort, files, [
-      "packages/raft/src/long.ts: 501 lines, at most 500: split it",
-      "packages/raft/test/long.test.ts: 801 lines, at most 800: split it",
+    check(text.styleSheetsAreShort, files, [
+      "packages/console/src/long.css: 501 lines, at most 500: split it",
     ]);
   });
 
@@ -316,59 +284,30 @@ describe("text", () => {
     check(text.linesAreShort, files, ["scripts/a.ts:2: 101 columns, at most 100"]);
   });
 
-  test("a long function and a fourth parameter; describe blocks may be long", () => {
+  test("a long test, although a describe block may be long", () => {
     const block = (name: string): string => `${name}("a", () => {\n${lines(80)}});\n`;
-    const files = {
-      "scripts/a.ts": `function f(a, b, c, d) {\n${lines(69)}}\n`,
-      "scripts/a.test.ts": block("describe") + block("test"),
-    };
-    check(text.functionsAreSmall, files, [
-      "scripts/a.ts:1: a function of 71 lines, at most 70",
-      "scripts/a.ts:1: 4 parameters; take an options object",
+    check(text.testsAreShort, { "scripts/a.test.ts": block("describe") + block("test") }, [
       "scripts/a.test.ts:83: a function of 82 lines, at most 70",
     ]);
   });
 
-  test("clocks, randomness and promises in a core, but not in its tests or comments", () => {
-    const files = {
-      ...manifest("raft"),
-      ...manifest("storage"),
-      ...manifest("client"),
-      "packages/raft/src/index.ts": `const a = Date.now(); // Date, as a word\nconst p = Promise;`,
-      "packages/raft/test/a.test.ts": "Date.now();",
-      "packages/storage/src/index.ts":
-        "await Buffer.alloc(1);\nprocess.exit();\na.localeCompare(b);",
-      "packages/client/src/index.ts": "Math.random();",
-    };
-    check(text.coresArePure, files, [
-      "packages/raft/src/index.ts:1: Date: take a Clock (packages/base/src/ports.ts)",
-      "packages/raft/src/index.ts:2: Promise: return what to do, and let the caller wait",
-      "packages/storage/src/index.ts:2: process.: pass the value in; only the edge has a process",
-      "packages/storage/src/index.ts:1: Buffer: use Uint8Array and DataView",
-      "packages/storage/src/index.ts:3: localeCompare: compare with < and >",
-    ]);
+  test.each([
+    ["/* oxlint-disable */", false],
+    ["// oxlint-disable-next-line -- because", false],
+    ["a(); // eslint-disable-line eqeqeq, eslint/max-params", false],
+    ["// oxlint-disable-next-line no-restricted-globals -- because\nnew Date();", false],
+    ["// oxlint-disable-next-line no-restricted-globals -- because\nnew Date(atMs);", true],
+    ["// oxlint-disable-next-line unicorn/no-new-array -- not max-lines", true],
+  ])("%s is allowed: %s", (source, isAllowed) => {
+    const violation = "scripts/a.ts:1: disables a rule of scripts/tidy/lint-rules.ts";
+    check(text.rulesAreNotDisabled, { "scripts/a.ts": source }, isAllowed ? [] : [violation]);
   });
 
-  test("waiting in a pure directory of a ported package", () => {
-    const files = {
-      ...manifest("queues"),
-      "packages/queues/src/share/a.ts": "await a;",
-      "packages/queues/src/window/a.ts": "await a;",
-    };
-    check(text.coresArePure, files, [
-      "packages/queues/src/window/a.ts:1: await: return what to do, and let the caller wait",
-    ]);
-  });
-
-  test("an environment variable that is read outside the edge", () => {
-    const files = {
-      ...manifest("peers"),
-      ...manifest("server"),
-      "packages/peers/src/index.ts": "process.env.HOME;",
-      "packages/server/src/index.ts": "process.env.HOME;",
-    };
-    check(text.environmentIsReadAtTheEdge, files, [
-      "packages/peers/src/index.ts:1: process.env: pass the value in",
+  test("a core that is compiled with Node's types, and an edge that is compiled without", () => {
+    const config = { "tsconfig.pure.json": JSON.stringify({ include: ["packages/cli/src"] }) };
+    check(text.coresCompileWithoutNode, { ...manifest("raft"), ...manifest("cli"), ...config }, [
+      "tsconfig.pure.json: add packages/raft/src",
+      "tsconfig.pure.json: remove packages/cli/src",
     ]);
   });
 
@@ -389,19 +328,17 @@ describe("text", () => {
     ]);
   });
 
-  test("unfinished work", () => {
-    const mark = ["TO", "DO"].join("");
-    const files = {
-      "scripts/a.ts": `// ${mark}: later\nreader.skip(4);\nconst words = "${mark}";\n`,
-      "scripts/a.test.ts": "test.only(a);\ndescribe.skip(b);\ntest.skipIf(c)(d);\nit.each(e);\n",
-      "README.md": `${mark}\n`,
-    };
-    const unfinished = `${mark}: finish it, or open an issue`;
-    check(text.nothingIsUnfinished, files, [
-      `scripts/a.ts:1: ${unfinished}`,
-      "scripts/a.test.ts:1: test.only: run one test with `vitest -t NAME`",
-      "scripts/a.test.ts:2: describe.skip: make it pass or delete it; skipIf is allowed",
-      `README.md:1: ${unfinished}`,
+  test("a test that is expected to fail", () => {
+    check(
+      text.noTestIsExpectedToFail,
+      { "scripts/a.test.ts": "test.concurrent.fails(step.fails);" },
+      ["scripts/a.test.ts:1: test.concurrent.fails: make it pass or delete it"],
+    );
+  });
+
+  test("an unfinished document", () => {
+    check(text.documentsAreFinished, { "README.md": "TODO\n" }, [
+      "README.md:1: TODO: finish it, or open an issue",
     ]);
   });
 

@@ -5,8 +5,8 @@ import * as imports from "./tidy/imports.ts";
 import { readRepository } from "./tidy/repository.ts";
 import * as text from "./tidy/text.ts";
 
-// This test enforces the architecture. The rules are data in tidy/rules.ts, and tidy-rules.test.ts
-// shows that each of them can fail. A rule cannot be suppressed.
+// This test enforces the rules of the architecture that oxlint cannot. They are data in
+// tidy/rules.ts and tidy/words.ts, and tidy-rules.test.ts shows that each of them can fail.
 
 const repository = readRepository(join(import.meta.dirname, ".."));
 
@@ -36,9 +36,6 @@ describe("imports", () => {
   test("gRPC, level, sockets and processes are used only by the packages that own them", () => {
     check(imports.librariesStayConfined(repository));
   });
-  test("pure and ported packages import no library", () => {
-    check(imports.coresImportNoLibrary(repository));
-  });
   test("every imported package is declared, and every declared package is imported", () => {
     check(imports.dependenciesAreDeclared(repository));
   });
@@ -51,14 +48,12 @@ describe("imports", () => {
 });
 
 describe("text", () => {
-  test("files are short", () => check(text.filesAreShort(repository)));
+  test("style sheets are short", () => check(text.styleSheetsAreShort(repository)));
   test("lines are short", () => check(text.linesAreShort(repository)));
-  test("functions are small", () => check(text.functionsAreSmall(repository)));
-  test("pure and ported packages use no clock, randomness or process of their own", () => {
-    check(text.coresArePure(repository));
-  });
-  test("only edge packages read environment variables", () => {
-    check(text.environmentIsReadAtTheEdge(repository));
+  test("tests are short", () => check(text.testsAreShort(repository)));
+  test("no comment disables a rule", () => check(text.rulesAreNotDisabled(repository)));
+  test("pure and ported packages compile without Node's types", () => {
+    check(text.coresCompileWithoutNode(repository));
   });
   test("only the platform package depends on the operating system", () => {
     check(text.platformStaysConfined(repository));
@@ -68,7 +63,8 @@ describe("text", () => {
   test("values in commands are quoted", () => check(text.commandsAreQuoted(repository)));
   test("no object literal is spread", () => check(text.literalsAreNotSpread(repository)));
   test("concurrent tests stay apart", () => check(text.concurrentTestsStayApart(repository)));
-  test("nothing is unfinished", () => check(text.nothingIsUnfinished(repository)));
+  test("no test is expected to fail", () => check(text.noTestIsExpectedToFail(repository)));
+  test("no document is unfinished", () => check(text.documentsAreFinished(repository)));
   test("every package has a README", () => check(text.packagesHaveReadmes(repository)));
   test("every test file is run by one vitest project", () => {
     const projects = (configOf("nightly").test?.projects ?? []).map(testProject);

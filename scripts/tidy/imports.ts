@@ -119,7 +119,8 @@ function isMember(path: string): boolean {
 
 /**
  * Checks that there are no cycles between files, between the directories of a package, or between
- * packages. Type-only imports count too, except in tests.
+ * packages. Type-only imports count too, except in tests. So do `import()` and the URL of a
+ * worker, which oxlint would miss.
  */
 export function importsAreAcyclic(repository: Repository): string[] {
   const files = fileGraph(repository, ({ typeOnly, file }) => !typeOnly || !file.isTest);
@@ -186,7 +187,10 @@ function fileGraph(repository: Repository, counts: (use: Use) => boolean): Graph
   return new Map(edges);
 }
 
-/** Checks that only the packages that own them use gRPC, level, sockets and processes. */
+/**
+ * Checks that only the packages that own them use gRPC, level, sockets and processes. oxlint would
+ * miss the `require` with which a library is loaded on first use.
+ */
 export function librariesStayConfined({ packages }: Repository): string[] {
   return packages.flatMap((user) =>
     usesOf(user)
@@ -199,17 +203,6 @@ export function librariesStayConfined({ packages }: Repository): string[] {
           ),
       ),
   );
-}
-
-/** Checks that pure and ported packages import neither Node's modules nor impure libraries. */
-export function coresImportNoLibrary({ packages }: Repository): string[] {
-  const names = new Set([...packages.map(({ manifest }) => manifest.name), ...rules.pureLibraries]);
-  return packages
-    .filter(({ id }) => rules.packageRules[id]?.purity !== "edge")
-    .flatMap(usesOf)
-    .filter(({ file }) => !file.isTest)
-    .filter((use) => !isRelative(use) && !names.has(packageNameOf(use.specifier)))
-    .map((use) => `${locationOf(use)}: imports ${use.specifier}; take a port instead`);
 }
 
 /** Checks that each package declares exactly the dependencies that it imports. */
@@ -324,9 +317,10 @@ function entriesOf(user: Package, root: Package): string[] {
 // The simulator loads every file of this directory.
 const plantedBugs = "tools/sim/src/mutants/planted/";
 
-// Vitest or Helm loads these files itself.
+// Vitest, oxlint or Helm loads these files itself.
 const toolEntries = [
   "deploy/helm/sordini/scripts/discover.mjs",
+  "oxlint.config.ts",
   "vitest.config.ts",
   "scripts/mutation/suites.ts",
   "scripts/tiers/build-tarballs.ts",

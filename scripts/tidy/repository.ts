@@ -117,7 +117,7 @@ export function readRepository(root: string): Repository {
 
 /** Readers save the guides' examples in the root, where .gitignore excludes them. */
 function isSavedExample(path: string): boolean {
-  return /^[^/]+\.(ts|mts|mjs)$/.test(path) && path !== "vitest.config.ts";
+  return /^[^/]+\.(ts|mts|mjs)$/.test(path) && !/^(oxlint|vitest)\.config\.ts$/.test(path);
 }
 
 /** Returns the package of an import specifier: `@scope/name` for `@scope/name/inner/path`. */

@@ -365,8 +365,11 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
 };
 
-/** The directories of ported packages that must be pure. */
-export const pureDirectories: readonly string[] = ["packages/queues/src/window/"];
+/** The directories of other packages that must be pure. */
+export const pureDirectories: readonly string[] = [
+  "packages/queues/src/window/",
+  "tools/toolkit/src/history/",
+];
 
 /** The packages in which the subdirectories of `src` may import each other. */
 export const directoryCyclesAllowed: readonly string[] = ["chaos"];
@@ -492,6 +495,11 @@ export const confinements: readonly Confinement[] = [
     module: /^node:child_process$/,
     only: [...processOwners, "schemas"],
     reason: "only the edge of the system starts processes; use a BoundedWorker",
+  },
+  {
+    module: /^@sordini\/toolkit\/(?!(chance|flags|history|markdown-table|parallelism)$)/,
+    only: ["chaos", "compat", "bench"],
+    reason: "the simulator must not wait in real time, or load code that starts programs",
   },
   {
     module: /^node:(dgram|cluster)$/,

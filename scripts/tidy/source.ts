@@ -28,7 +28,6 @@ export const valueMark = "\uFFFC";
 export interface FunctionSpan {
   readonly line: number;
   readonly lines: number;
-  readonly parameters: number;
   /** True for the callback of a `describe` block, which may be longer than a function. */
   readonly isDescribeBlock: boolean;
 }
@@ -71,7 +70,6 @@ export function scan(text: string, { hasJsx } = { hasJsx: false }): Source {
     functions.push({
       line: loc.start.line,
       lines: loc.end.line - loc.start.line + 1,
-      parameters: params.length,
       isDescribeBlock:
         callee !== undefined && /^describe(Console)?\b/.test(text.slice(callee.start, callee.end)),
     });

@@ -1,6 +1,7 @@
-// These rules restrict the size and content of files.
+// These rules restrict the size and content of files, where oxlint cannot. See lint-rules.ts.
 
 import { matchesGlob } from "node:path";
+import { ruleNames } from "./lint-rules.ts";
 import type { Repository, SourceFile } from "./repository.ts";
 import * as rules from "./rules.ts";
 import { lineAt, type Template, valueMark } from "./source.ts";
@@ -14,13 +15,15 @@ function writtenFiles({ packages, examples, root }: Repository): SourceFile[] {
     .filter(({ isGenerated }) => !isGenerated);
 }
 
-/** Checks the number of lines in each file. */
-export function filesAreShort(repository: Repository): string[] {
-  return writtenFiles(repository).flatMap(({ path, text, isTest }) => {
-    const lines = text.trimEnd().split("\n").length;
-    const max = isTest ? limits.testLines : limits.sourceLines;
-    return lines > max ? [`${path}: ${lines} lines, at most ${max}: split it`] : [];
-  });
+/** Checks the number of lines in each style sheet, which oxlint does not read. */
+export function styleSheetsAreShort(repository: Repository): string[] {
+  return writtenFiles(repository)
+    .filter(({ path }) => path.endsWith(".css"))
+    .flatMap(({ path, text }) => {
+      const lines = text.trimEnd().split("\n").length;
+      const max = limits.sourceLines;
+      return lines > max ? [`${path}: ${lines} lines, at most ${max}: split it`] : [];
+    });
 }
 
 /** Checks the number of columns in each line. */
@@ -34,46 +37,45 @@ export function linesAreShort(repository: Repository): string[] {
   );
 }
 
-/** Checks the number of lines and parameters of each function. */
-export function functionsAreSmall(repository: Repository): string[] {
-  return writtenFiles(repository).flatMap((file) =>
-    file.functions.flatMap(({ line, lines, parameters, isDescribeBlock }) => {
-      const location = `${file.path}:${line}`;
-      const { functionLines, parameters: parametersMax } = limits;
-      const violations: string[] = [];
-      if (lines > functionLines && !(file.isTest && isDescribeBlock)) {
-        violations.push(`${location}: a function of ${lines} lines, at most ${functionLines}`);
-      }
-      if (parameters > parametersMax) {
-        violations.push(`${location}: ${parameters} parameters; take an options object`);
-      }
-      return violations;
+/** Checks the length of the functions in tests. oxlint cannot exempt a `describe` block. */
+export function testsAreShort(repository: Repository): string[] {
+  const max = limits.functionLines;
+  return writtenFiles(repository)
+    .filter(({ isTest }) => isTest)
+    .flatMap(({ path, functions }) =>
+      functions
+        .filter(({ lines, isDescribeBlock }) => lines > max && !isDescribeBlock)
+        .map(({ line, lines }) => `${path}:${line}: a function of ${lines} lines, at most ${max}`),
+    );
+}
+
+/**
+ * Checks that no comment disables a rule of lint-rules.ts, or all rules. The only exception is
+ * `new Date(someMs)`, which reads no clock.
+ */
+export function rulesAreNotDisabled(repository: Repository): string[] {
+  const directive = /(?:\/\/|\/\*)\s*(?:ox|es)lint-disable[\w-]*(.*?)(?:\s--.*?)?(?:\*\/|$)/gm;
+  const forDate = /^.*-next-line no-restricted-globals --.*\n.*\bnew Date\(\w+Ms\)/;
+  return writtenFiles(repository).flatMap(({ path, text, comments }) =>
+    [...comments.matchAll(directive)].flatMap(({ 1: list = "", index }) => {
+      const names = list.match(/[\w-]+(?![\w/-])/g) ?? [];
+      const isAllowed = names.length > 0 && !names.some((name) => ruleNames.includes(name));
+      if (isAllowed || forDate.test(text.slice(index))) return [];
+      return [`${path}:${lineAt(text, index)}: disables a rule of scripts/tidy/lint-rules.ts`];
     }),
   );
 }
 
-/** Checks that pure and ported packages get time, randomness and I/O only through ports. */
-export function coresArePure({ packages }: Repository): string[] {
-  return packages.flatMap(({ id, files }) => {
-    const purity = rules.packageRules[id]?.purity;
-    if (purity === undefined || purity === "edge") return [];
-    const wordsOf = (path: string) =>
-      purity === "pure" || rules.pureDirectories.some((directory) => path.startsWith(directory))
-        ? [...banned.impureWords, ...banned.asyncWords]
-        : banned.impureWords;
-    return files
-      .filter(({ isTest }) => !isTest)
-      .flatMap(({ path, code }) => occurrences({ path, text: code, words: wordsOf(path) }));
-  });
-}
-
-/** Checks that only the packages that start a process read environment variables. */
-export function environmentIsReadAtTheEdge({ packages }: Repository): string[] {
-  const words = [{ pattern: /\bprocess\.env\b/, instead: "pass the value in" }];
-  return packages
-    .filter(({ id }) => !rules.environmentReaders.includes(id))
-    .flatMap(({ files }) => files.filter(({ isTest }) => !isTest))
-    .flatMap(({ path, code }) => occurrences({ path, text: code, words }));
+/** Checks that the compiler hides Node's types from exactly the pure and ported packages. */
+export function coresCompileWithoutNode({ packages, texts }: Repository): string[] {
+  const config = "tsconfig.pure.json";
+  const { include } = JSON.parse(texts.get(config) ?? "{}") as { include: readonly string[] };
+  const cores = packages.filter(({ id }) => rules.packageRules[id]?.purity !== "edge");
+  const wanted = cores.map(({ directory }) => `${directory}/src`);
+  return [
+    ...wanted.filter((path) => !include.includes(path)).map((path) => `${config}: add ${path}`),
+    ...include.filter((path) => !wanted.includes(path)).map((path) => `${config}: remove ${path}`),
+  ];
 }
 
 /** Checks that only one shipped package depends on the operating system. */
@@ -119,21 +121,22 @@ export function concurrentTestsStayApart(repository: Repository): string[] {
     .flatMap(({ path, code }) => occurrences({ path, text: code, words }));
 }
 
-/** Checks that no work is marked as unfinished, and that no test is skipped or focused. */
-export function nothingIsUnfinished(repository: Repository): string[] {
-  const sources = writtenFiles(repository);
-  const read = new Set(sources.map(({ path }) => path));
-  const documents = [...repository.texts].filter(
-    ([path]) => !read.has(path) && !/\/(generated|testdata)\/|^package-lock/.test(path),
+/** Checks that no test is expected to fail, for which oxlint has no rule. */
+export function noTestIsExpectedToFail(repository: Repository): string[] {
+  const pattern = /\b(test|it|describe|suite|bench)(\.\w+)*\.fails\b/;
+  const words = [{ pattern, instead: "make it pass or delete it" }];
+  return writtenFiles(repository).flatMap(({ path, code }) =>
+    occurrences({ path, text: code, words }),
   );
-  const text = banned.unfinishedText;
-  return [
-    ...sources.flatMap(({ path, code, comments }) => [
-      ...occurrences({ path, text: code, words: [...banned.unfinishedCode, ...text] }),
-      ...occurrences({ path, text: comments, words: text }),
-    ]),
-    ...documents.flatMap(([path, body]) => occurrences({ path, text: body, words: text })),
-  ];
+}
+
+/** Checks that no work is marked as unfinished in the files that oxlint does not read. */
+export function documentsAreFinished({ texts }: Repository): string[] {
+  const pattern = new RegExp(`\\b(${banned.unfinishedMarks.join("|")})\\b`);
+  const words = [{ pattern, instead: "finish it, or open an issue" }];
+  return [...texts]
+    .filter(([path]) => !/\.([cm]?[jt]s|tsx)$|\/(generated|testdata)\/|^package-lock/.test(path))
+    .flatMap(([path, text]) => occurrences({ path, text, words }));
 }
 
 interface Search {

@@ -8,27 +8,6 @@ export interface BannedWord {
   readonly instead: string;
 }
 
-/** These words are banned in the code of pure and ported packages, but not in their comments. */
-export const impureWords: readonly BannedWord[] = [
-  // `new Date(someMs)` reads no clock.
-  { pattern: /\bDate\b(?!\(\w+Ms\))/, instead: "take a Clock (packages/base/src/ports.ts)" },
-  { pattern: /\bperformance\b/, instead: "take a Clock" },
-  { pattern: /\bMath\.random\b/, instead: "take an Rng" },
-  { pattern: /\bcrypto\b/, instead: "take an Rng" },
-  { pattern: /\b(set|clear)(Timeout|Interval|Immediate)\b/, instead: "take Timers" },
-  { pattern: /\bqueueMicrotask\b/, instead: "use Timers.soon()" },
-  { pattern: /\bprocess\b\s*[.[]/, instead: "pass the value in; only the edge has a process" },
-  { pattern: /\bBuffer\b/, instead: "use Uint8Array and DataView" },
-  { pattern: /\bconsole\b/, instead: "return the event, or write it to a LogSink" },
-  { pattern: /\blocaleCompare\b|\bIntl\b|\btoLocale\w+/, instead: "compare with < and >" },
-  { pattern: /\b(WeakRef|FinalizationRegistry)\b/, instead: "own the lifetime explicitly" },
-];
-
-/** These words are also banned in pure packages and directories. */
-export const asyncWords: readonly BannedWord[] = [
-  { pattern: /\b(async|await|Promise)\b/, instead: "return what to do, and let the caller wait" },
-];
-
 /** These words are banned in shipped code, because they would turn a record's text into markup. */
 export const markupWords: readonly BannedWord[] = [
   {
@@ -82,22 +61,8 @@ export const commandText = new RegExp(
 /** Matches the code of a value that is quoted already, or is the number of a node. */
 export const safeInCommand = /^(cliFlags|shellQuote)\(|Flags$|\b(node|broker|observer|awaited)Id$/;
 
-/** These words are banned in the code of every file, including tests. */
-export const unfinishedCode: readonly BannedWord[] = [
-  {
-    pattern: /\b(test|it|describe|suite|bench)(\.\w+)*\.only\b/,
-    instead: "run one test with `vitest -t NAME`",
-  },
-  {
-    pattern: /\b(test|it|describe|suite|bench)(\.\w+)*\.(skip|todo|fails)\b/,
-    instead: "make it pass or delete it; skipIf is allowed",
-  },
-];
-
 /** These words are banned everywhere, including comments and documents. */
-export const unfinishedText: readonly BannedWord[] = [
-  { pattern: /\b(FIXME|TODO|XXX)\b/, instead: "finish it, or open an issue" },
-];
+export const unfinishedMarks = ["FIXME", "TODO", "XXX"];
 
 export const limits = {
   sourceLines: 500,

@@ -101,6 +101,7 @@ function problemsOf(backup: Backup, report: LossReport, topic: BackupTopic | und
 }
 
 function timeOf({ createdAtMs }: Backup): string {
+  // oxlint-disable-next-line no-restricted-globals -- This reads no clock.
   return new Date(createdAtMs).toISOString();
 }
 

@@ -37,6 +37,7 @@ export function nextTickOf({ cron, timeZone }: Repeat, afterMs: Millis): Millis 
   try {
     // Without a callback, the library sets no timer.
     const parsed = new Cron(cron, timezone === "utc" ? { utcOffset: 0 } : { timezone });
+    // oxlint-disable-next-line no-restricted-globals -- This reads no clock.
     const after = new Date(afterMs);
     const tickMs = (parsed as unknown as WithoutClock)._nextTarget(after, after)?.getTime() ?? -1;
     return tickMs > afterMs ? tickMs : invalid("it matches no future date");
