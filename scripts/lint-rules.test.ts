@@ -3,7 +3,8 @@ import { existsSync, mkdirSync, mkdtempDisposableSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { environmentReaders, packageRules, pureDirectories } from "./tidy/rules.ts";
+import { environmentReaders } from "./tidy/libraries.ts";
+import { packageRules, pureDirectories } from "./tidy/rules.ts";
 
 // A glob that matches nothing would disable a rule silently. These tests therefore put a violation
 // of each rule of tidy/lint-rules.ts into a copy of every package's directory, and run oxlint.

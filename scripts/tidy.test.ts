@@ -5,8 +5,8 @@ import * as imports from "./tidy/imports.ts";
 import { readRepository } from "./tidy/repository.ts";
 import * as text from "./tidy/text.ts";
 
-// This test enforces the rules of the architecture that oxlint cannot. They are data in
-// tidy/rules.ts and tidy/words.ts, and tidy-rules.test.ts shows that each of them can fail.
+// This test enforces the rules of the architecture that oxlint cannot. They are data in rules.ts,
+// libraries.ts and words.ts of tidy/, and tidy-rules.test.ts shows that each of them can fail.
 
 const repository = readRepository(join(import.meta.dirname, ".."));
 

@@ -2,6 +2,7 @@
 
 import tasks from "../tasks.json" with { type: "json" };
 import { cyclesOf, reachableFrom, type Graph } from "./graph.ts";
+import * as libraries from "./libraries.ts";
 import {
   exportedFiles,
   packageNameOf,
@@ -196,7 +197,7 @@ export function librariesStayConfined({ packages }: Repository): string[] {
     usesOf(user)
       .filter(({ file }) => !file.isTest)
       .flatMap((use) =>
-        rules.confinements
+        libraries.confinements
           .filter(({ module, only }) => module.test(use.specifier) && !only.includes(user.id))
           .map(
             ({ reason }) => `${locationOf(use)}: ${user.id} imports ${use.specifier}: ${reason}`,
@@ -262,8 +263,8 @@ export function rootToolsAreUsed(repository: Repository): string[] {
   const isUsed = (name: string): boolean =>
     imported.has(name) ||
     pages.some(([, text]) => text.includes(` from "${name}";`)) ||
-    rules.ambientTypes.includes(name) ||
-    (name in rules.commandTools && commands.includes(rules.commandTools[name] ?? ""));
+    libraries.ambientTypes.includes(name) ||
+    (name in libraries.commandTools && commands.includes(libraries.commandTools[name] ?? ""));
   return Object.keys(repository.root.manifest.devDependencies ?? {})
     .filter((name) => !isUsed(name))
     .map((name) => `package.json: devDependency ${name} is neither imported nor run`);

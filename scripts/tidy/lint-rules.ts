@@ -2,7 +2,8 @@
 // rules.ts says which packages are pure or ported.
 
 import type { OxlintOverride } from "oxlint";
-import { environmentReaders, packageRules, pureDirectories, pureLibraries } from "./rules.ts";
+import { environmentReaders, pureLibraries } from "./libraries.ts";
+import { packageRules, pureDirectories } from "./rules.ts";
 import { limits, unfinishedMarks } from "./words.ts";
 
 type LintRules = NonNullable<OxlintOverride["rules"]>;

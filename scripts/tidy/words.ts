@@ -1,6 +1,6 @@
 // This file lists the banned words and the size limits. The architecture is in rules.ts.
 
-import { serverParts } from "./rules.ts";
+import { serverParts } from "./libraries.ts";
 
 /** A banned word, and the advice that is shown when it is found. */
 export interface BannedWord {
