@@ -147,17 +147,15 @@ test("the known bugs and the security scenarios have the tests that their pages 
   }
   const search = ["grep", "-hoE", "S[0-9]+:", "--", "*.test.ts"];
   const tested = execFileSync("git", search, { cwd: root, encoding: "utf8" });
-  const scenarios = read("docs/security-tests.md").match(/(?<=^\| )S\d+/gm);
+  const scenarios = (read("docs/security-tests.md") + read("SECURITY.md")).match(/\bS\d+\b/g);
   expect(scenarios?.filter((id) => !tested.includes(`${id}:`))).toEqual([]);
 });
 
-test("every guarantee in SECURITY.md names security scenarios that exist", () => {
-  const scenarios = new Set(read("docs/security-tests.md").match(/(?<=^\| )S\d+/gm));
+test("every guarantee in SECURITY.md names its security scenarios", () => {
   const rows = [...read("SECURITY.md").matchAll(/^\| .+ \| (.+) \|$/gm)].slice(2);
   expect(rows).not.toEqual([]);
   for (const guarantee of rows.flatMap(([, cell = ""]) => cell.split(/(?<=\.) /))) {
     expect(guarantee).toMatch(/\bS\d+\)\.$/);
-    expect(guarantee.match(/\bS\d+/g)?.filter((id) => !scenarios.has(id))).toEqual([]);
   }
 });
 
@@ -187,9 +185,9 @@ test("docs/reference/streams-errors.md lists every error code and warning of Str
 describe("docs/operations/log-messages.md", () => {
   const sources = serverSources();
 
-  test("has a row for each warning and error that a server logs, and no other", () => {
+  test("lists each warning and error that a server logs, and no other", () => {
     const logged = new Set([...sources].flatMap(([path, source]) => messagesIn(path, source)));
-    const rows = read("docs/operations/log-messages.md").match(/(?<=^\| `)[^`]+/gm) ?? [];
+    const rows = read("docs/operations/log-messages.md").match(/(?<=^[|-] `)[^`]+/gm) ?? [];
     expect(rows.toSorted()).toEqual([...logged].toSorted());
   });
 
