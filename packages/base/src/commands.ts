@@ -1,6 +1,6 @@
 // Every command that Sordini prints for copying is built here, so that no name can become code.
 
-import { utf8Encode } from "./bytes.ts";
+import { utf8Encode } from "./utf8.ts";
 
 /** A command line that is safe to paste into bash or zsh. Only this module can make one. */
 export type CliCommand = string & { readonly isQuoted: true };

@@ -1,5 +1,5 @@
 // Type aliases that all packages share. 64-bit values such as offsets are JavaScript numbers, and
-// bytes.ts checks that they are safe integers when it decodes them.
+// ByteReader checks that they are safe integers when it decodes them.
 
 /** The offset of a record in a partition log, or the index of a Raft entry, starting at 0. */
 export type Offset = number;

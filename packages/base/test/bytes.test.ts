@@ -1,17 +1,16 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { AssertionError } from "../src/assert.ts";
+import { MalformedError, viewOf } from "../src/bytes.ts";
+import { ByteWriter } from "../src/byte-writer.ts";
+import { ByteReader } from "../src/byte-reader.ts";
 import {
-  ByteReader,
-  ByteWriter,
   escapedBytesOf,
-  MalformedError,
   utf8Decode,
   utf8DecodeEscaped,
   utf8Encode,
   utf8EncodeInto,
-  viewOf,
-} from "../src/bytes.ts";
+} from "../src/utf8.ts";
 
 const safeInteger = fc.oneof(
   fc.maxSafeInteger(),

@@ -1,7 +1,7 @@
 import { crc32c as nativeCrc32c } from "@node-rs/crc32";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { utf8Encode } from "../src/bytes.ts";
+import { utf8Encode } from "../src/utf8.ts";
 import { crc32c, crc32cOfSuffix } from "../src/crc32c.ts";
 
 const bytes = fc.uint8Array({ maxLength: 300 });
