@@ -47,7 +47,7 @@ test("each partition of a request has its own result", async () => {
 test("a log start that has not moved causes no work", async () => {
   const { ref, send, leader, log } = await start();
   await send(requestOf(ref, 1));
-  const raise = vi.spyOn(remoteOf(leader()).logOf(ref)!.leader, "deleteBelow");
+  const raise = vi.spyOn(remoteOf(leader()).logOf(ref)!.leader.deletions, "deleteBelow");
   await send(requestOf(ref, 1));
   expect([log().logStart, raise.mock.calls]).toEqual([1, []]);
 });

@@ -17,7 +17,8 @@ import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import { clientFraction, pendingEntriesMax, requestTimeoutMsMax, slowRetryMs } from "../limits.ts";
 import { type DeletableEnd, prepareDeletion } from "./deletable-end.ts";
 import { findLeaderReplica, type ReplicaLookup } from "./find-leader.ts";
-import type { PendingDeletion, LeaderReplica } from "./leader-replica.ts";
+import type { LeaderReplica } from "./leader-replica.ts";
+import type { PendingDeletion } from "./leader-deletions.ts";
 
 export interface RecordDeleterOptions extends ReplicaLookup {
   readonly wheel: DeadlineWheel;
@@ -89,7 +90,7 @@ export class RecordDeleter {
         resolve(result);
       });
       this.#options.wheel.add(deletion, waitMs);
-      leader.deleteBelow(start, deletion);
+      leader.deletions.deleteBelow(start, deletion);
       if (!this.#polled.has(leader)) void this.#pollDetachedFollowers(leader);
     });
   }
@@ -98,10 +99,10 @@ export class RecordDeleter {
   async #pollDetachedFollowers(leader: LeaderReplica): Promise<void> {
     const { timers, otherReplicas } = this.#options;
     this.#polled.add(leader);
-    while (leader.hasPendingDeletions) {
+    while (leader.deletions.hasPending) {
       for (const follower of detachedBelowLogStart(leader.state)) {
         const logStart = await otherReplicas.logStartOf(follower.nodeId, leader.ref);
-        if (logStart === null || !leader.hasPendingDeletions) continue;
+        if (logStart === null || !leader.deletions.hasPending) continue;
         logStartPolled(follower, logStart);
         leader.onLogStartRaised();
       }
@@ -173,6 +174,6 @@ class Deletion extends Deadline implements PendingDeletion {
   }
 
   #end(result: DeletedRecords): void {
-    if (this.#leader.endDeletion(this)) this.#done(result);
+    if (this.#leader.deletions.end(this)) this.#done(result);
   }
 }

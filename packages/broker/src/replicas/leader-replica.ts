@@ -51,6 +51,7 @@ import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";
 import { Verifications } from "./verifications.ts";
 import { Followers, type Leadership } from "./followers.ts";
 import { awaitsPromotion, checkImported } from "./importing.ts";
+import { LeaderDeletions } from "./leader-deletions.ts";
 import { logOfflineError, readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
 import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
@@ -67,13 +68,6 @@ export interface LeaderHost {
   /** True if this broker reaches neither the follower nor a controller that could remove it. */
   isCutOffFrom(follower: FollowerProgress): boolean;
   propose(leader: LeaderReplica, proposal: IsrProposal): void;
-}
-
-/** A DeleteRecords request that waits for every electable replica to delete the records. */
-export interface PendingDeletion {
-  /** Called when the low watermark may have changed. */
-  onProgress(): void;
-  fail(error: PartitionFailure): void;
 }
 
 /**
@@ -95,10 +89,8 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   readonly validationQueue = new ValidationQueue<ValidationResult>();
   readonly verifications = new Verifications();
   readonly followers: Followers;
+  readonly deletions: LeaderDeletions;
   readonly #observers = new Set<ReplicaObserver>();
-  readonly #deletions = new Set<PendingDeletion>();
-  /** The highest log start offset requested so far, or null if it is not being raised. */
-  #wantedStart: Offset | null = null;
 
   constructor(partition: Partition, state: Leader, host: LeaderHost) {
     assert(partition.log !== null && partition.producers !== null, "a leader must have a log");
@@ -108,6 +100,12 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     this.#state = state;
     this.#host = host;
     this.followers = new Followers(this, { log: this.#log, clock: host.clock });
+    this.deletions = new LeaderDeletions({
+      partition,
+      log: this.#log,
+      hasEnded: () => this.#hasEnded,
+      toReadError: (error) => this.toReadError(error),
+    });
     this.#waiters = new ProduceWaiters({
       wheel: host.wheel,
       budget: host.produceBudget,
@@ -159,7 +157,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   /** Fails pending writes and detaches the followers. Committed records can still be read. */
   stopAppends(error: PartitionFailure): void {
     this.#waiters.failAll(error);
-    for (const each of [...this.#deletions]) each.fail(error);
+    this.deletions.failAll(error);
     this.followers.drop(error);
     for (const observer of this.#observers) observer.onAppendsStopped?.();
   }
@@ -174,7 +172,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
 
   onLogStartRaised(): void {
     for (const observer of this.#observers) observer.onLogStartRaised?.();
-    for (const each of [...this.#deletions]) each.onProgress();
+    this.deletions.onProgress();
   }
 
   observe(observer: ReplicaObserver): void {
@@ -210,7 +208,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     }
     // A leader whose disk failed must not shrink the ISR, because a follower has to take over.
     if (output.propose !== null && this.#log.online) this.#host.propose(this, output.propose);
-    if (this.#deletions.size > 0) for (const each of [...this.#deletions]) each.onProgress();
+    this.deletions.onProgress();
   }
 
   /** Returns an error if clients may not write to this partition, otherwise null. */
@@ -395,48 +393,6 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   /** The offset below which no electable replica has records. */
   get lowWatermark(): Offset {
     return Math.min(lowWatermark(this.#state), this.logStart);
-  }
-
-  /** Deletes the records below `start`, which must be committed, and keeps `deletion` updated. */
-  deleteBelow(start: Offset, deletion: PendingDeletion): void {
-    this.#deletions.add(deletion);
-    deletion.onProgress();
-    const isRaising = this.#wantedStart !== null;
-    this.#wantedStart = Math.max(start, this.#wantedStart ?? 0);
-    if (!isRaising) void this.#raiseStart();
-  }
-
-  /**
-   * Raises the log start offset for all pending requests together, one operation at a time. Each
-   * operation scans and syncs files and outlives its request's timeout, so a queue would be
-   * unbounded (I47).
-   */
-  async #raiseStart(): Promise<void> {
-    let failed: Failure | null = null;
-    try {
-      while (this.#wantedStart !== null && !this.#hasEnded && this.#log.acceptsDeletions) {
-        const start = this.#wantedStart;
-        const unpinned = this.#partition.pins.announceDeletion(start);
-        if (unpinned !== null && this.isWritable) await unpinned;
-        if (this.#hasEnded || !this.#log.acceptsDeletions) break;
-        if (this.cold.ownsLogStart) failed = await this.cold.deleteBelow(start);
-        else await this.#partition.raiseLogStart(start);
-        if (failed !== null || this.#wantedStart === start) break;
-      }
-    } catch (error) {
-      failed = this.toReadError(error);
-    }
-    if (failed !== null) for (const each of [...this.#deletions]) each.fail(failed);
-    this.#wantedStart = null;
-  }
-
-  get hasPendingDeletions(): boolean {
-    return this.#deletions.size > 0;
-  }
-
-  /** Stops tracking a deletion. Returns false if it had already ended. */
-  endDeletion(deletion: PendingDeletion): boolean {
-    return this.#deletions.delete(deletion);
   }
 
   // Metadata and ISR changes.
