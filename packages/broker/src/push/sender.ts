@@ -16,7 +16,6 @@ import type { FollowerPosition } from "@sordini/replication";
 import { asStorageError, type Outage } from "@sordini/storage";
 import {
   catchUpChunkBytes,
-  diskReadsMax,
   entriesPerStepMax,
   partitionPushBytesMax,
   partitionsPerReaderMax,
@@ -34,9 +33,10 @@ import {
   type SenderStream,
 } from "../ports/replication-stream.ts";
 import { type AttachKey, attachPush, snapshotTooLarge } from "../replicas/attach-responses.ts";
-import type { DiskRead, AttachState, Followers, PushSender } from "../replicas/followers.ts";
+import type { Followers, PushSender } from "../replicas/followers.ts";
 import { BacklogQueue } from "./backlog-queue.ts";
 import { CatchUpQueue } from "./catch-up-queue.ts";
+import { PushReads, type ReadingPartition } from "./push-reads.ts";
 import type { ReplicationThrottle } from "./replication-throttle.ts";
 
 export interface ReplicationSenderOptions {
@@ -53,16 +53,10 @@ export interface ReplicationSenderOptions {
 }
 
 /** One partition that the follower is attached to. */
-interface AttachedPartition extends AttachState {
-  readonly followers: Followers;
+interface AttachedPartition extends ReadingPartition {
   readonly leaderEpoch: number;
   /** True while the partition is in the push queue. */
   isQueued: boolean;
-  /** True while a disk read is running or waiting to start. Its result is stored in `ready`. */
-  isReading: boolean;
-  /** True if the next read probably needs the disk, so it counts towards the limit on reads. */
-  isCold: boolean;
-  ready: AttachState["ready"];
   /** The leader's log end offset at the attach, or at the last push from the backlog. */
   seenLogEnd: Offset;
 }
@@ -94,10 +88,9 @@ export class ReplicationSender implements SenderEvents, PushSender {
   readonly #earlyAttaches = new Map<PartitionKey, ReplicaPosition>();
   readonly #queue = new Fifo<AttachedPartition>();
   readonly #backlog: BacklogQueue<AttachedPartition>;
-  readonly #waitingForRead = new Fifo<AttachedPartition>();
+  readonly #reads: PushReads<AttachedPartition>;
   readonly #responses = new Fifo<ReplicaPush>();
   #creditBytes = 0;
-  #readCount = 0;
   /** The kind of message that has filled the transport's buffer, until that drains. */
   #blockedBy: "live" | "background" | null = null;
   #isFlushing = false;
@@ -112,6 +105,15 @@ export class ReplicationSender implements SenderEvents, PushSender {
     this.brokerEpoch = options.brokerEpoch;
     this.#options = options;
     this.#backlog = new BacklogQueue(options.clock);
+    this.#reads = new PushReads({
+      sender: this,
+      isAttached: (attached) => this.#attached.get(attached.followers) === attached,
+      onReady: (attached) => this.#enqueue(attached),
+      onFailed: (attached, error) => {
+        this.#detach(attached.followers);
+        this.#refuse(attached, error);
+      },
+    });
     this.catchUps = new CatchUpQueue({ ...options, wake: () => this.#flushSoon() });
   }
 
@@ -415,13 +417,13 @@ export class ReplicationSender implements SenderEvents, PushSender {
   /** Returns the partition's next push, or null if it has none or must wait for a disk read. */
   #next(attached: AttachedPartition, bytesMax: number): ReplicaPush | null {
     const { followers } = attached;
-    if (this.#waitsForRead(attached)) return null;
+    if (this.#reads.parkIfBusy(attached)) return null;
     const wasReady = attached.ready !== null;
     const next = followers.next(this, attached, bytesMax);
     attached.ready = null;
     if (next === null) return null;
     if ("reading" in next) {
-      this.#awaitRead(attached, next);
+      this.#reads.track(attached, next);
       return null;
     }
     if (next.error !== "NONE") {
@@ -432,47 +434,6 @@ export class ReplicationSender implements SenderEvents, PushSender {
     if (next.recordSets.length > 0 && !wasReady) attached.isCold = false;
     if (followers.hasMoreFor(this)) this.#enqueue(attached);
     return next;
-  }
-
-  /** Parks the partition and returns true if too many disk reads are already running. */
-  #waitsForRead(attached: AttachedPartition): boolean {
-    if (!attached.isCold || attached.ready !== null || this.#readCount < diskReadsMax) {
-      return false;
-    }
-    if (!attached.followers.hasMoreFor(this)) return false;
-    attached.isReading = true;
-    this.#waitingForRead.push(attached);
-    return true;
-  }
-
-  #awaitRead(attached: AttachedPartition, { baseOffset, reading }: DiskRead): void {
-    attached.isReading = true;
-    attached.isCold = true;
-    this.#readCount += 1;
-    const settle = (ready: AttachState["ready"]): void => {
-      this.#readCount -= 1;
-      attached.isReading = false;
-      attached.ready = ready;
-      this.#resumeRead();
-      if (this.#attached.get(attached.followers) === attached) this.#enqueue(attached);
-    };
-    reading.then(settle, (error: unknown) => {
-      const { followers } = attached;
-      const reason = asStorageError(error).message;
-      settle(null);
-      if (this.#attached.get(followers) !== attached) return;
-      this.#detach(followers);
-      const message = `Cannot read ${followers.name} at offset ${baseOffset}: ${reason}`;
-      this.#refuse(attached, { error: "KAFKA_STORAGE_ERROR", message });
-    });
-  }
-
-  #resumeRead(): void {
-    const attached = this.#waitingForRead.shift();
-    if (attached === undefined) return;
-    attached.isReading = false;
-    if (this.#attached.get(attached.followers) === attached) this.#enqueue(attached);
-    else this.#resumeRead();
   }
 }
 
