@@ -11,7 +11,8 @@ import type { Address } from "../runtime/address.ts";
 import { Deadline } from "../runtime/deadline.ts";
 import type { Brokers } from "./brokers.ts";
 import { inChunks } from "./chunks.ts";
-import type { LeaderHint, Metadata, TopicInfo } from "./metadata.ts";
+import type { LeaderHint, Metadata } from "./metadata.ts";
+import type { TopicInfo } from "./topic-cache.ts";
 import { unlessReplaced } from "./replacement.ts";
 
 export interface LeadersContext {

@@ -1,12 +1,10 @@
-import { Backoff, type Millis } from "@sordini/base";
+import { Backoff } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import type { Response } from "../connection/request.ts";
-import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
-import { isFatal, warnIfUnexpected } from "../retries/fatal-errors.ts";
-import { consumerTickMs, deletedTopicIdleMs, lagMsMax, namesPerRequestMax } from "../limits.ts";
+import { SordiniError } from "../errors.ts";
+import { consumerTickMs, lagMsMax, namesPerRequestMax } from "../limits.ts";
 import { checkWellFormed } from "../options/options.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { PartitionDescription } from "../types/admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { abortable, bulkRetryDelayMs, withinDeadline } from "../retries/waiting.ts";
 import type { Address } from "../runtime/address.ts";
@@ -14,21 +12,9 @@ import type { OnFailed } from "./attempts.ts";
 import { type Brokers, lookupCall } from "./brokers.ts";
 import { inChunks } from "./chunks.ts";
 import { metadataRequest } from "./metadata-request.ts";
+import { TopicCache, type TopicInfo } from "./topic-cache.ts";
 import { topicIdOf } from "./topic-ids.ts";
 import { type LookUpOptions, TopicSearch } from "./topic-search.ts";
-
-export interface TopicInfo {
-  readonly name: string;
-  readonly topicId: string;
-  /** Indexed by partition number. */
-  readonly partitions: readonly PartitionInfo[];
-}
-
-export interface PartitionInfo
-  extends Omit<PartitionDescription, "leader" | "elr" | "lastKnownElr" | "adding" | "removing"> {
-  /** -1 while there is no leader. */
-  readonly leaderId: number;
-}
 
 export type StopListening = () => void;
 
@@ -44,12 +30,6 @@ export interface LeaderHint extends Address {
   readonly leaderEpoch: number;
 }
 
-/** The metadata log offset that a response reflected, and when the response arrived. */
-interface AsOf {
-  readonly metadataOffset: number;
-  readonly atMs: Millis;
-}
-
 export interface MetadataOptions {
   readonly brokers: Brokers;
   readonly runtime: Runtime;
@@ -57,8 +37,8 @@ export interface MetadataOptions {
 }
 
 /**
- * Caches the partition leaders of the topics that this client uses. Only one refresh is in flight
- * at a time. Brokers may lag, so a leader is never replaced by one with an older epoch.
+ * Looks up and refreshes the partition leaders of the topics that this client uses, and keeps them
+ * in a `TopicCache`. Only one refresh is in flight at a time.
  */
 export class Metadata {
   readonly #brokers: Brokers;
@@ -68,18 +48,8 @@ export class Metadata {
   readonly #interests = new Set<string>();
   /** Topics that only the current refresh includes, such as ones that an admin just created. */
   readonly #transient = new Set<string>();
-  readonly #missing = new Map<string, SordiniError>();
-  /** The time since which each deleted topic has been unused. A call of `topic` counts as a use. */
-  readonly #unusedSinceMs = new Map<string, Millis>();
   readonly #listeners = new Set<() => void>();
-  readonly #topics = new Map<string, TopicInfo>();
-  /**
-   * The last known state of topics that a broker has since reported as missing. A lagging broker
-   * may return them again with stale leaders.
-   */
-  readonly #reportedMissing = new Map<string, TopicInfo>();
-  /** For each topic, the response that its id came from. */
-  readonly #asOf = new Map<string, AsOf>();
+  readonly #cache: TopicCache;
   #addresses = new Map<number, Address>();
   #refreshing: Promise<void> | null = null;
   #refreshedMs = Number.NEGATIVE_INFINITY;
@@ -97,17 +67,18 @@ export class Metadata {
     this.#brokers = brokers;
     this.#runtime = runtime;
     this.#maxAgeMs = maxAgeMs;
+    this.#cache = new TopicCache(runtime);
   }
 
   /** Returns a cached topic. Refreshes include a deleted one for as long as callers look for it. */
   topic(name: string): TopicInfo | undefined {
-    this.#unusedSinceMs.delete(name);
-    return this.#topics.get(name);
+    this.#cache.markUsed(name);
+    return this.#cache.get(name);
   }
 
   /** Includes a cached topic in every later refresh. Returns false if it needs a `lookUp`. */
   follow(name: string): boolean {
-    if (!this.#topics.has(name)) return false;
+    if (this.#cache.get(name) === undefined) return false;
     this.#interests.add(name);
     return true;
   }
@@ -200,19 +171,19 @@ export class Metadata {
     const attemptLookup = async (): Promise<void> => {
       await this.#awaitRefreshInFlight();
       if ((await this.tryRefresh()) !== null) return;
-      const isMissing = this.#missing.get(name)?.code === "UNKNOWN_TOPIC_OR_PARTITION";
+      const isMissing = this.#cache.errorOf(name)?.code === "UNKNOWN_TOPIC_OR_PARTITION";
       if (isMissing && search.createsTopic) {
         // A search that has ended must not start another timer.
         if (this.#searches.has(search)) search.onCreating();
         await this.#create(name);
       }
-      search.onResponse(this.#missing.get(name));
+      search.onResponse(this.#cache.errorOf(name));
     };
     const attempt = attemptLookup();
     let isDone: boolean;
     do isDone = await abortable(withinDeadline(this.#runtime, attempt, search.leftMs), signal);
     while (!isDone && search.leftMs > 0);
-    const found = this.#topics.get(name);
+    const found = this.#cache.get(name);
     if (found !== undefined) return found;
     const failure = search.failure();
     if (failure === null) return null;
@@ -293,7 +264,7 @@ export class Metadata {
       return (await this.#brokers.connections.request(address, { ...call, body })).topics;
     });
     const isAhead = topics.some((topic) => {
-      const known = this.#topics.get(topic.name ?? "");
+      const known = this.#cache.get(topic.name ?? "");
       if (known?.topicId !== topicIdOf(topic)) return false;
       return topic.partitions.some(
         ({ partitionIndex, leaderEpoch }) =>
@@ -324,13 +295,13 @@ export class Metadata {
     partition: number,
     leader: LeaderHint,
   ): boolean {
-    const topic = this.#topics.get(name);
+    const topic = this.#cache.get(name);
     const known = topic?.partitions[partition];
     if (topic === undefined || topic.topicId !== topicId || known === undefined) return false;
     if (leader.leaderEpoch <= known.leaderEpoch || leader.host === "") return false;
     const { leaderId, leaderEpoch, host, port } = leader;
     const partitions = topic.partitions.with(partition, { ...known, leaderId, leaderEpoch });
-    this.#store({ ...topic, partitions });
+    this.#cache.store({ ...topic, partitions });
     this.#addresses.set(leaderId, { host, port });
     this.#changed();
     return true;
@@ -346,7 +317,7 @@ export class Metadata {
       for (const name of names) this.#transient.delete(name);
     }
     return names.every((name) => {
-      const partitions = this.#topics.get(name)?.partitions;
+      const partitions = this.#cache.get(name)?.partitions;
       return partitions?.every(({ leaderId }) => leaderId >= 0) === true;
     });
   }
@@ -354,26 +325,9 @@ export class Metadata {
   /** Forgets topics that were deleted. */
   forget(names: readonly string[]): void {
     for (const name of names) {
-      this.#topics.delete(name);
+      this.#cache.forget(name);
       this.#interests.delete(name);
-      this.#missing.delete(name);
-      this.#reportedMissing.delete(name);
-      this.#asOf.delete(name);
-      this.#unusedSinceMs.delete(name);
     }
-  }
-
-  #forgetUnused(): void {
-    for (const [name, error] of this.#missing) {
-      if (!isUnknownTopic(error)) continue;
-      const sinceMs = this.#unusedSinceMs.get(name);
-      if (sinceMs === undefined) this.#unusedSinceMs.set(name, this.#refreshedMs);
-      else if (this.#refreshedMs - sinceMs >= deletedTopicIdleMs) this.forget([name]);
-    }
-  }
-
-  #lastKnown(name: string): TopicInfo | undefined {
-    return this.#topics.get(name) ?? this.#reportedMissing.get(name);
   }
 
   async #refreshOnce(unreachableLeaderId: number): Promise<void> {
@@ -400,11 +354,11 @@ export class Metadata {
       this.#apply(await this.#brokers.request(apis.metadata, request, options));
       return [];
     });
-    const sizes = names.map((name) => this.#topics.get(name)?.partitions.length ?? 0);
+    const sizes = names.map((name) => this.#cache.get(name)?.partitions.length ?? 0);
     this.#refreshDelayMs = bulkRetryDelayMs(sizes.reduce((sum, size) => sum + size, 0));
     this.#refreshedMs = this.#runtime.clock.monotonicMs();
     this.#changed();
-    this.#forgetUnused();
+    this.forget(this.#cache.findUnused(this.#refreshedMs));
   }
 
   #apply(response: Response<typeof apis.metadata>): void {
@@ -412,87 +366,10 @@ export class Metadata {
       response.brokers.map(({ nodeId, host, port }) => [nodeId, { host, port }]),
     );
     this.clusterId = response.clusterId ?? "";
-    const { metadataOffset = 0 } = response;
-    for (const topic of response.topics) {
-      const { errorCode, errorMessage } = topic;
-      const name = topic.name ?? "";
-      const topicId = topicIdOf(topic);
-      if (this.#isOutdated({ name, topicId }, metadataOffset)) continue;
-      if (errorCode === 0) {
-        this.#missing.delete(name);
-        this.#unusedSinceMs.delete(name);
-        this.#store(this.#newest({ name, topicId, partitions: topic.partitions.map(toInfo) }));
-        this.#reportedMissing.delete(name);
-        this.#asOf.set(name, { metadataOffset, atMs: this.#runtime.clock.monotonicMs() });
-      } else {
-        const known = this.#topics.get(name);
-        const error = errorOf(errorCode, errorMessage, { topic: name });
-        if (!isFatal(error) && !isUnknownTopic(error)) {
-          warnIfUnexpected(this.#runtime, error);
-          // Callers take a topic that has left the cache for deleted.
-          if (known !== undefined) continue;
-        }
-        if (known !== undefined) this.#reportedMissing.set(name, known);
-        this.#topics.delete(name);
-        this.#missing.set(name, error);
-      }
-    }
-  }
-
-  /**
-   * Detects a response from a lagging broker that does not yet know that the topic was recreated.
-   * Trusting it would switch to the old topic and then restart the new one from its beginning. The
-   * check expires after `lagMsMax`, since a lower offset may also mean a rebuilt cluster.
-   */
-  #isOutdated({ name, topicId }: Pick<TopicInfo, "name" | "topicId">, offset: number): boolean {
-    const known = this.#lastKnown(name);
-    const asOf = this.#asOf.get(name);
-    if (known === undefined || known.topicId === topicId || asOf === undefined) return false;
-    const isRecent = this.#runtime.clock.monotonicMs() - asOf.atMs < lagMsMax;
-    return isRecent && offset > 0 && offset < asOf.metadataOffset;
-  }
-
-  #newest(received: TopicInfo): TopicInfo {
-    const { name, topicId } = received;
-    const known = this.#lastKnown(name);
-    const before = known?.topicId === topicId ? known.partitions : [];
-    const partitions = received.partitions
-      .toSorted((a, b) => a.partition - b.partition)
-      .map((partition, index) => {
-        const old = before[index];
-        return old !== undefined && old.leaderEpoch > partition.leaderEpoch ? old : partition;
-      });
-    return { name, topicId, partitions };
-  }
-
-  /** Caches the topic, and logs the partitions whose leader has changed. */
-  #store(info: TopicInfo): void {
-    const { log } = this.#runtime;
-    const before = this.#topics.get(info.name);
-    this.#topics.set(info.name, info);
-    if (log === undefined || before?.topicId !== info.topicId) return;
-    for (const { partition, leaderId, leaderEpoch } of info.partitions) {
-      const previousLeaderId = before.partitions[partition]?.leaderId ?? leaderId;
-      if (previousLeaderId === leaderId) continue;
-      const fields = { topic: info.name, partition, leaderId, leaderEpoch, previousLeaderId };
-      log.debug(fields, "The leader of a partition changed");
-    }
+    this.#cache.apply(response);
   }
 
   #changed(): void {
     for (const listener of this.#listeners) listener();
   }
-}
-
-function toInfo(
-  received: Response<typeof apis.metadata>["topics"][number]["partitions"][number],
-): PartitionInfo {
-  const { partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes } = received;
-  return {
-    partition: partitionIndex,
-    leaderId,
-    leaderEpoch,
-    replicas: replicaNodes,
-    isr: isrNodes,
-  };
 }

@@ -1,7 +1,8 @@
 import { copyIfSmallView, formatEndpoint, type Millis, type Timer } from "@sordini/base";
 import type { Connections } from "../cluster/connections.ts";
 import type { FetchedPartition } from "../cluster/fetch-responses.ts";
-import type { LeaderHint, Metadata, TopicInfo } from "../cluster/metadata.ts";
+import type { LeaderHint, Metadata } from "../cluster/metadata.ts";
+import type { TopicInfo } from "../cluster/topic-cache.ts";
 import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
 import { isFatal, warnIfUnexpected } from "../retries/fatal-errors.ts";
 import {

@@ -1,5 +1,6 @@
 import { noPartition } from "../cluster/leader-calls.ts";
-import type { Metadata, TopicInfo } from "../cluster/metadata.ts";
+import type { Metadata } from "../cluster/metadata.ts";
+import type { TopicInfo } from "../cluster/topic-cache.ts";
 import { SordiniError } from "../errors.ts";
 import type { ConsumerSettings } from "../options/options.ts";
 import type { PartitionSource, Source } from "../types/consumer.ts";

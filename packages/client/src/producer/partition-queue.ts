@@ -7,7 +7,8 @@ import {
   sealBatch,
 } from "@sordini/records";
 import { systemCrc32c } from "@sordini/compression/crc";
-import type { Leader, TopicInfo } from "../cluster/metadata.ts";
+import type { Leader } from "../cluster/metadata.ts";
+import type { TopicInfo } from "../cluster/topic-cache.ts";
 import { SordiniError } from "../errors.ts";
 import { sequenceConfirmedMsMax, slowPartitionMs } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";

@@ -1,7 +1,8 @@
 import type { Clock, Millis } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import type { Connections } from "../cluster/connections.ts";
-import type { Leader, TopicInfo } from "../cluster/metadata.ts";
+import type { Leader } from "../cluster/metadata.ts";
+import type { TopicInfo } from "../cluster/topic-cache.ts";
 import { isRealTopicId } from "../cluster/topic-ids.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import type { Response } from "../connection/request.ts";

@@ -1,5 +1,5 @@
 import type { RecordView } from "@sordini/records";
-import type { TopicInfo } from "../cluster/metadata.ts";
+import type { TopicInfo } from "../cluster/topic-cache.ts";
 import { faultOf } from "../runtime/guard.ts";
 import type { Batch } from "./batch.ts";
 import type { Owner } from "./owner.ts";

@@ -1,6 +1,7 @@
 import type { Clock, Millis, Timer } from "@sordini/base";
 import type { Connections } from "../cluster/connections.ts";
-import type { Leader, Metadata, TopicInfo } from "../cluster/metadata.ts";
+import type { Leader, Metadata } from "../cluster/metadata.ts";
+import type { TopicInfo } from "../cluster/topic-cache.ts";
 import { ConnectionError, isUnknownTopic, SordiniError } from "../errors.ts";
 import {
   reconnectsPerBackoffStep,

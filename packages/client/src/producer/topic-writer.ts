@@ -1,6 +1,6 @@
 import { randomBelow, type Rng } from "@sordini/base";
 import type { RecordContent } from "@sordini/records";
-import type { TopicInfo } from "../cluster/metadata.ts";
+import type { TopicInfo } from "../cluster/topic-cache.ts";
 import { noPartition } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
 import type { Bytes } from "../types/serde.ts";

@@ -1,5 +1,6 @@
 import { itemsPerTickMax, type Timer } from "@sordini/base";
-import type { Metadata, TopicInfo } from "../cluster/metadata.ts";
+import type { Metadata } from "../cluster/metadata.ts";
+import type { TopicInfo } from "../cluster/topic-cache.ts";
 import { isUnknownTopic, SordiniError, TimeoutError } from "../errors.ts";
 import { bufferBytesDefault, senderTickMs, stalledTopicMs } from "../limits.ts";
 import type { ProducerSettings } from "../options/options.ts";

@@ -12,7 +12,7 @@ import { apis } from "@sordini/wire";
 import { readShareGroup } from "../admin/queues/share-groups.ts";
 import { callAny, needsSordini } from "../cluster/calls.ts";
 import { throwIfError } from "../cluster/coordinators.ts";
-import type { TopicInfo } from "../cluster/metadata.ts";
+import type { TopicInfo } from "../cluster/topic-cache.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import { isDenial, isUnknownTopic, SordiniError, unlessDenied } from "../errors.ts";
 import { throwIfFatal } from "../retries/fatal-errors.ts";
