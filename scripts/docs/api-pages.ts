@@ -79,7 +79,12 @@ export const sdkSubjects: Readonly<Record<string, Subject>> = {
     title: "Admin",
     summary: "`client.admin()` manages topics, settings and groups.",
     sections: {
-      Administration: ["types/admin.ts", "types/change-options.ts"],
+      Administration: [
+        "types/topic-admin.ts",
+        "types/cluster-admin.ts",
+        "types/admin.ts",
+        "types/change-options.ts",
+      ],
     },
   },
   "group-admin": {

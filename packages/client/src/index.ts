@@ -39,6 +39,8 @@ export { bytes, json, string } from "./serdes/serializers.ts";
 export type { StandardSchema } from "./types/standard-schema.ts";
 export type * from "./types/acl-admin.ts";
 export type * from "./types/admin.ts";
+export type * from "./types/cluster-admin.ts";
+export type * from "./types/topic-admin.ts";
 export type * from "./types/backup-admin.ts";
 /** @internal */
 export type * from "./types/batch-admin.ts";

@@ -1,5 +1,6 @@
 import { isDenial, isUnknownTopic, SordiniError } from "../errors.ts";
-import type { DescribedConfig, NewTopic } from "../types/admin.ts";
+import type { NewTopic } from "../types/topic-admin.ts";
+import type { DescribedConfig } from "../types/cluster-admin.ts";
 import { describeConfigs } from "./configs.ts";
 import type { Outcome } from "./items.ts";
 import type { RequestContext } from "./requests.ts";

@@ -3,7 +3,8 @@ import type { Brokers, CallOptions } from "../cluster/brokers.ts";
 import { metadataRequest } from "../cluster/metadata-request.ts";
 import { topicIdOf } from "../cluster/topic-ids.ts";
 import type { Response } from "../connection/request.ts";
-import type { BrokerDescription, PartitionDescription } from "../types/admin.ts";
+import type { PartitionDescription } from "../types/topic-admin.ts";
+import type { BrokerDescription } from "../types/cluster-admin.ts";
 import { type ItemResponse, settled } from "./items.ts";
 import { read } from "./requests.ts";
 

@@ -11,7 +11,8 @@ import { SordiniError } from "../errors.ts";
 import { changesPerRequestMax } from "../limits.ts";
 import { checkArray, invalid } from "../options/options.ts";
 import type { Address } from "../runtime/address.ts";
-import type { ConfigChange, ConfigEntry, ConfigResource, DescribedConfig } from "../types/admin.ts";
+import type { ConfigChange, ConfigResource } from "../types/admin.ts";
+import type { ConfigEntry, DescribedConfig } from "../types/cluster-admin.ts";
 import type { ChangeOptions } from "../types/change-options.ts";
 import { fetchMetadata } from "./cluster-metadata.ts";
 import {

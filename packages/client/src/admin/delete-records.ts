@@ -6,7 +6,7 @@ import { SordiniError } from "../errors.ts";
 import { brokerWaitMs } from "../limits.ts";
 import * as is from "../options/option-schemas.ts";
 import { checkArray, checkOptionNames, checkTypes } from "../options/options.ts";
-import type { DeletedRecords, RecordDeletion } from "../types/admin.ts";
+import type { DeletedRecords, RecordDeletion } from "../types/topic-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Outcome, valuesOf } from "./items.ts";
 import { isSordini } from "./requests.ts";

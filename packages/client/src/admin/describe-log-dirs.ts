@@ -1,6 +1,6 @@
 import { apis } from "@sordini/wire";
 import type { Brokers } from "../cluster/brokers.ts";
-import type { BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
+import type { BrokerDescription, BrokerLogDirs } from "../types/cluster-admin.ts";
 import { settled } from "./items.ts";
 import { flattenTopics, sortPartitions } from "../cluster/topic-partitions.ts";
 import { throwIfError } from "../cluster/coordinators.ts";

@@ -5,7 +5,8 @@ import { errorOf } from "../errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
 import * as is from "../options/option-schemas.ts";
 import { checkArray, checkOptions } from "../options/options.ts";
-import type { Admin, ElectionResult } from "../types/admin.ts";
+import type { Admin } from "../types/admin.ts";
+import type { ElectionResult } from "../types/topic-admin.ts";
 import { change, type RequestContext } from "./requests.ts";
 import { fetchPartitions } from "./topics.ts";
 

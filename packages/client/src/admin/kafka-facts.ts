@@ -2,7 +2,8 @@ import type { BrokerFacts, BrokerProbe, ClusterFacts, PartitionGroup } from "@so
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { inspectionWaitMs } from "../limits.ts";
-import type { Admin, BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
+import type { Admin } from "../types/admin.ts";
+import type { BrokerDescription, BrokerLogDirs } from "../types/cluster-admin.ts";
 import { withinDeadline } from "../retries/waiting.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
 import { type Outcome, settled } from "./items.ts";

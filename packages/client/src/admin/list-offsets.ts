@@ -6,7 +6,8 @@ import { SordiniError } from "../errors.ts";
 import * as is from "../options/option-schemas.ts";
 import { checkNumbers, checkOptions } from "../options/options.ts";
 import type { Address } from "../runtime/address.ts";
-import type { Admin, ListedOffset } from "../types/admin.ts";
+import type { Admin } from "../types/admin.ts";
+import type { ListedOffset } from "../types/topic-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 
 /** See `Admin.listOffsets`. */

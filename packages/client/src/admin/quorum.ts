@@ -9,7 +9,7 @@ import type {
   QuorumDescription,
   QuorumReplica,
   QuorumVoter,
-} from "../types/admin.ts";
+} from "../types/cluster-admin.ts";
 import { metadataLog } from "./propagation.ts";
 import { change, isSordini, type RequestContext } from "./requests.ts";
 import { toEndpoint } from "./translate.ts";

@@ -6,7 +6,12 @@ import { changesPerRequestMax, namesPerRequestMax } from "../limits.ts";
 import { warnUser } from "../options/logger.ts";
 import * as is from "../options/option-schemas.ts";
 import { checkArray, checkNames, checkOptions } from "../options/options.ts";
-import type { CreatedTopic, NewTopic, TopicDescription, TopicListing } from "../types/admin.ts";
+import type {
+  CreatedTopic,
+  NewTopic,
+  TopicDescription,
+  TopicListing,
+} from "../types/topic-admin.ts";
 import type { ChangeOptions, CreateTopicsOptions } from "../types/change-options.ts";
 import { findPolicyConflicts } from "./cleanup-policy.ts";
 import { fetchMetadata, type TopicMetadata } from "./cluster-metadata.ts";

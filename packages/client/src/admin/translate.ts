@@ -2,14 +2,8 @@ import { type Endpoint, parseEndpoint } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
 import * as is from "../options/option-schemas.ts";
 import { checkArray, checkOptionNames, checkOptions, checkTypes } from "../options/options.ts";
-import type {
-  Admin,
-  ConfigChange,
-  ConfigResource,
-  NewTopic,
-  ReplicaAssignment,
-  TopicListing,
-} from "../types/admin.ts";
+import type { Admin, ConfigChange, ConfigResource, ReplicaAssignment } from "../types/admin.ts";
+import type { NewTopic, TopicListing } from "../types/topic-admin.ts";
 import type { ChangeOptions } from "../types/change-options.ts";
 import type { PartitionMetadata, TopicMetadata } from "./cluster-metadata.ts";
 

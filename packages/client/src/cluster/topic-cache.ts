@@ -5,7 +5,7 @@ import { errorOf, isUnknownTopic, type SordiniError } from "../errors.ts";
 import { isFatal, warnIfUnexpected } from "../retries/fatal-errors.ts";
 import { deletedTopicIdleMs, lagMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { PartitionDescription } from "../types/admin.ts";
+import type { PartitionDescription } from "../types/topic-admin.ts";
 import { topicIdOf } from "./topic-ids.ts";
 
 export interface TopicInfo {

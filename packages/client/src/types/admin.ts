@@ -1,5 +1,4 @@
-import type { BrokerMode, ConfigChange, ConfigResource, ReplicaAssignment } from "@sordini/model";
-import type { SordiniError } from "../errors.ts";
+import type { ConfigChange, ConfigResource, ReplicaAssignment } from "@sordini/model";
 import type { AclAdmin } from "./acl-admin.ts";
 import type { ChangeOptions, CreateTopicsOptions } from "./change-options.ts";
 import type { EventAdmin } from "./event-admin.ts";
@@ -12,8 +11,8 @@ import type {
   QuarantinedPath,
   QuarantineFilter,
 } from "./quarantine-admin.ts";
-import type { TopicDefinition, TopicPartition } from "./topic.ts";
-import type { Isolation, StartPosition } from "./consumer.ts";
+import type { TopicPartition } from "./topic.ts";
+import type { StartPosition } from "./consumer.ts";
 import type {
   GroupDescription,
   GroupFilter,
@@ -34,239 +33,28 @@ import type {
   TrafficOptions,
 } from "./traffic-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "./transaction-admin.ts";
+import type {
+  BrokerLogDirs,
+  ClusterDescription,
+  DescribedConfig,
+  NewQuorumVoter,
+  QuorumDescription,
+  QuorumVoter,
+} from "./cluster-admin.ts";
+import type {
+  CreatedTopic,
+  DeletedRecords,
+  ElectionResult,
+  ListOffsetsOptions,
+  ListedOffset,
+  NewTopic,
+  RecordDeletion,
+  TopicDescription,
+  TopicListing,
+} from "./topic-admin.ts";
 import type { UserAdmin } from "./user-admin.ts";
 
 export type { BrokerMode, ConfigChange, ConfigResource, ReplicaAssignment } from "@sordini/model";
-
-/**
- * A topic to create. You can spread a typed topic into it: `{ ...orders, partitions: 3 }`. Its
- * serdes are not sent to the cluster.
- */
-export interface NewTopic extends TopicDefinition {
-  /** The number of partitions. Default: the broker's `num.partitions`. */
-  readonly partitions?: number;
-  /** The number of replicas per partition. Default: the broker's `default.replication.factor`. */
-  readonly replicationFactor?: number;
-  /** An explicit replica placement, instead of `partitions` and `replicationFactor`. */
-  readonly assignments?: readonly ReplicaAssignment[];
-  /** Topic settings, such as `{ "min.insync.replicas": "2" }`. */
-  readonly config?: Readonly<Record<string, string>>;
-}
-
-/** A result of `createTopics`. */
-export interface CreatedTopic {
-  readonly name: string;
-  /** The topic's id, or null with `validateOnly`. */
-  readonly topicId: string | null;
-  readonly partitions: number;
-  readonly replicationFactor: number;
-}
-
-/** A result of `listTopics`. */
-export interface TopicListing {
-  readonly name: string;
-  readonly topicId: string;
-  readonly partitions: number;
-  readonly replicationFactor: number;
-}
-
-/** A result of `describeTopics`. */
-export interface TopicDescription {
-  readonly name: string;
-  readonly topicId: string;
-  readonly partitions: readonly PartitionDescription[];
-}
-
-/** The leader and replicas of a partition. */
-export interface PartitionDescription {
-  readonly partition: number;
-  /** The leader's broker id, or null if the partition has no leader. */
-  readonly leader: number | null;
-  readonly leaderEpoch: number;
-  /** The broker ids of all replicas, starting with the preferred leader. */
-  readonly replicas: readonly number[];
-  /** The broker ids of the in-sync replicas. */
-  readonly isr: readonly number[];
-  /** The eligible leader replicas: those outside `isr` with all committed records (KIP-966). */
-  readonly elr: readonly number[];
-  /** The replicas that were eligible until they may have lost unsynced or corrupt records. */
-  readonly lastKnownElr: readonly number[];
-  /** The `replicas` that a running move is adding. They are not expected to be in sync. */
-  readonly adding: readonly number[];
-  /** The `replicas` that a running move will remove. */
-  readonly removing: readonly number[];
-}
-
-/** A result of `describeConfigs`. */
-export interface DescribedConfig {
-  readonly resource: ConfigResource;
-  readonly entries: readonly ConfigEntry[];
-}
-
-/** A setting and its effective value. */
-export interface ConfigEntry {
-  readonly key: string;
-  /** The effective value. Only a broker setting can be null, which means that it is unset. */
-  readonly value: string | null;
-  /**
-   * Where the value comes from: "topic", "group", "broker", "cluster", "static" (the server's
-   * startup configuration) or "default".
-   */
-  readonly source: string;
-  /** A description of the setting. */
-  readonly documentation: string;
-  /** "boolean", "int", "long", "double", "string", "list" or "password". Kafka has more. */
-  readonly type: string;
-  /** Whether changing the setting requires a server restart. */
-  readonly readOnly: boolean;
-  /** All values that apply to the setting, in order of precedence. The first is effective. */
-  readonly synonyms: readonly Pick<ConfigEntry, "key" | "value" | "source">[];
-  /** @internal If a topic or group sets the value itself, the one that a reset would revert to. */
-  readonly overriddenValue?: string;
-}
-
-/** A result of `electLeaders`. */
-export interface ElectionResult extends TopicPartition {
-  /** The new leader's broker id, or null if `error` is set. */
-  readonly leader: number | null;
-  /** Why no leader was elected. `ELECTION_NOT_NEEDED` means that the right broker already leads. */
-  readonly error: SordiniError | null;
-}
-
-/** The result of `describeCluster`. */
-export interface ClusterDescription {
-  readonly clusterId: string;
-  /** The node id of the active controller, or null if none is known. */
-  readonly controllerId: number | null;
-  readonly brokers: readonly BrokerDescription[];
-  /** The finalized level of `metadata.version`. See `finalizeMetadataVersion`. */
-  readonly metadataVersion: number;
-  /** The number of partitions without a leader. On Kafka, only visible topics count. */
-  readonly offlinePartitions: number;
-}
-
-/** A registered broker. */
-export interface BrokerDescription {
-  readonly nodeId: number;
-  readonly host: string;
-  readonly port: number;
-  readonly rack: string | null;
-  /** Names the broker's machine (`sordini.host.id`). Null if unknown, as on Kafka. */
-  readonly hostId: string | null;
-  /**
-   * True while the broker is down, starting or shutting down. Only an active controller fences
-   * brokers, so this can be out of date while `controllerId` is null.
-   */
-  readonly fenced: boolean;
-  readonly mode: BrokerMode;
-  /** The number of replicas on this broker. */
-  readonly partitions: number;
-  /** The number of partitions that this broker leads. */
-  readonly leaders: number;
-}
-
-/** The state of the controllers' Raft quorum. */
-export interface QuorumDescription {
-  readonly leaderId: number;
-  readonly leaderEpoch: number;
-  readonly highWatermark: number;
-  readonly voters: readonly QuorumReplica[];
-  readonly observers: readonly QuorumReplica[];
-  /**
-   * How many controllers the leader's `controller.quorum.voters` lists, or null if unknown.
-   * @internal
-   */
-  readonly configuredVoterCount: number | null;
-}
-
-/** A voting controller. A node with a new metadata directory counts as a different voter. */
-export interface QuorumVoter {
-  readonly nodeId: number;
-  /**
-   * The id of the metadata directory. Results contain only its first few characters, and requests
-   * accept any prefix of it.
-   */
-  readonly directoryId: string;
-}
-
-/** A controller that is to become a voter. */
-export interface NewQuorumVoter extends QuorumVoter {
-  /** `host:port`. If it is given, the controller is added only if it advertises this endpoint. */
-  readonly endpoint?: string;
-}
-
-/** A voter or observer, as the quorum's leader sees it. */
-export interface QuorumReplica {
-  readonly nodeId: number;
-  readonly directoryId: string;
-  /** The `host:port` of its controller listener, or null if the leader does not know it. */
-  readonly endpoint: string | null;
-  readonly logEndOffset: number;
-  /** Milliseconds since the leader last heard from it: 0 for the leader, and null for never. */
-  readonly lastContactMs: number | null;
-  /** Milliseconds since it was last fully caught up with the leader, or null for never. */
-  readonly lastCaughtUpMs: number | null;
-  /** True while this controller holds committed entries that the leader lacks. */
-  readonly hasDiverged?: boolean;
-}
-
-/** Options for `listOffsets`. */
-export interface ListOffsetsOptions {
-  /**
-   * With "read_uncommitted" (the default), a partition ends at its high watermark. With
-   * "read_committed", it ends at its last stable offset, where its oldest open transaction begins.
-   */
-  readonly isolation?: Isolation | undefined;
-}
-
-/** A result of `listOffsets`. */
-export interface ListedOffset extends TopicPartition {
-  /** The offset, or null if no record is as recent as the requested time. */
-  readonly offset: number | null;
-  /** The timestamp of the record at `offset`. Null for "earliest" and "latest". */
-  readonly timestampMs: number | null;
-  readonly leaderEpoch: number;
-}
-
-/** A request to delete a partition's oldest records. */
-export interface RecordDeletion extends TopicPartition {
-  /** The first offset to keep. "latest" deletes all records committed before the call. */
-  readonly beforeOffset: number | "latest";
-  /**
-   * The id that the topic must have. If it was deleted and created again, nothing is deleted, and
-   * the error is `UNKNOWN_TOPIC_ID`. Default: the topic that has the name at the time of the call.
-   * Kafka cannot check the id, so there the client checks it just before it sends the request.
-   */
-  readonly topicId?: string;
-}
-
-/** A result of `deleteRecords`. */
-export interface DeletedRecords extends TopicPartition {
-  /** The lowest log start offset among the in-sync replicas. */
-  readonly lowWatermark: number;
-}
-
-/** A result of `describeLogDirs`. */
-export interface BrokerLogDirs {
-  readonly nodeId: number;
-  /** The broker's log directories. Empty if `error` is set. */
-  readonly logDirs: readonly LogDirDescription[];
-  /** Why the broker could not be queried, or null. */
-  readonly error: SordiniError | null;
-}
-
-/** One log directory of a broker. */
-export interface LogDirDescription {
-  readonly path: string;
-  /** False if the disk is full or has failed. */
-  readonly online: boolean;
-  /** The size of the file system, or null if unknown. */
-  readonly totalBytes: number | null;
-  /** The free space that the broker can use, or null if unknown. */
-  readonly usableBytes: number | null;
-  /** The replicas in this directory, sorted by topic and partition. */
-  readonly replicas: readonly (TopicPartition & { readonly sizeBytes: number })[];
-}
 
 /**
  * Manages topics, settings, consumer groups and the cluster. The methods follow Kafka's Java admin

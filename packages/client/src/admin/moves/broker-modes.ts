@@ -1,6 +1,7 @@
 import { SordiniError } from "../../errors.ts";
 import { checkNodeId } from "../../options/options.ts";
-import type { BrokerDescription, BrokerMode } from "../../types/admin.ts";
+import type { BrokerMode } from "../../types/admin.ts";
+import type { BrokerDescription } from "../../types/cluster-admin.ts";
 import type { LeadershipChange } from "../../types/move-admin.ts";
 import { brokerIn } from "../translate.ts";
 import type { MoveContext } from "./context.ts";

@@ -3,7 +3,11 @@ import { requireSordini } from "../../cluster/calls.ts";
 import { SordiniError } from "../../errors.ts";
 import * as is from "../../options/option-schemas.ts";
 import { checkTypes } from "../../options/options.ts";
-import type { BrokerDescription, QuorumDescription, QuorumReplica } from "../../types/admin.ts";
+import type {
+  BrokerDescription,
+  QuorumDescription,
+  QuorumReplica,
+} from "../../types/cluster-admin.ts";
 import type {
   Decommission,
   DecommissionOptions,

@@ -1,6 +1,6 @@
 import type { MoveProgress as ReportedMove } from "@sordini/model/calls";
 import { indexByPartition, partitionName } from "../../cluster/topic-partitions.ts";
-import type { BrokerDescription } from "../../types/admin.ts";
+import type { BrokerDescription } from "../../types/cluster-admin.ts";
 import type { MoveWait, PartitionMove } from "../../types/move-admin.ts";
 import { describeLogDirs } from "../describe-log-dirs.ts";
 import { surveyCall } from "../survey.ts";

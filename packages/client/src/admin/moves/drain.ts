@@ -3,7 +3,7 @@ import { requireSordini } from "../../cluster/calls.ts";
 import { SordiniError } from "../../errors.ts";
 import * as is from "../../options/option-schemas.ts";
 import { checkOptions, checkTypes } from "../../options/options.ts";
-import type { BrokerDescription } from "../../types/admin.ts";
+import type { BrokerDescription } from "../../types/cluster-admin.ts";
 import type { ChangeOptions } from "../../types/change-options.ts";
 import type {
   BalancePlan,

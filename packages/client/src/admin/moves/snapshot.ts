@@ -1,5 +1,5 @@
 import { apis } from "@sordini/wire";
-import type { ClusterDescription } from "../../types/admin.ts";
+import type { ClusterDescription } from "../../types/cluster-admin.ts";
 import type { PartitionMove } from "../../types/move-admin.ts";
 import { read, type RequestContext } from "../requests.ts";
 import { fetchPartitions } from "../topics.ts";
