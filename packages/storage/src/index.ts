@@ -12,6 +12,7 @@ export {
   LogCorruptError,
   asStorageError,
 } from "./errors.ts";
+export type * from "./directory-types.ts";
 export type * from "./integrity-types.ts";
 export { defaultLimits, noArrivalMs, segmentBytesMaxOn, type StorageLimits } from "./limits.ts";
 export { logDirectoryName, parseLogDirectoryName, parseSegmentName } from "./log/names.ts";

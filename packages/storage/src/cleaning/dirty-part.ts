@@ -1,6 +1,5 @@
 import type { Millis, Offset } from "@sordini/base";
-import type { CleaningScope } from "../cleaning-scope.ts";
-import type { CompactionConfig, DirtyPart, LogConfig } from "../types.ts";
+import type { CleaningScope, CompactionConfig, DirtyPart, LogConfig } from "../types.ts";
 
 /** The properties of a segment that determine whether it is cleaned. */
 export interface CleanedSegment {

@@ -1,5 +1,5 @@
 import { FileError, type Files } from "../ports/files.ts";
-import type { DiskSpace } from "../types.ts";
+import type { DiskSpace } from "../directory-types.ts";
 
 /** Returns the size of the file system that holds `directory`, or null if it reports an error. */
 export async function diskSpaceOf(files: Files, directory: string): Promise<DiskSpace | null> {

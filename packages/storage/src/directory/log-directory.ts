@@ -32,18 +32,15 @@ import { FileError, type FileLock } from "../ports/files.ts";
 import type { RecoveredLog } from "../recovery/log-recovery.ts";
 import { previewLogRepair, repairLog } from "../repair/repair-log.ts";
 import type { StoredTime } from "../stored-time.ts";
+import type { QuarantineReason, LogConfig, LogId, PartitionLog } from "../types.ts";
 import type {
-  QuarantineReason,
   CorruptLog,
   DiskSpace,
-  LogConfig,
   LogDirectory,
   LogDirectoryEvents,
-  LogId,
   Outage,
-  PartitionLog,
   RepairReport,
-} from "../types.ts";
+} from "../directory-types.ts";
 import { ArrivalFile } from "./arrival-file.ts";
 import { LogOperations } from "./log-operations.ts";
 import { quarantinedLogsIn } from "./quarantined-logs.ts";

@@ -45,7 +45,8 @@ import {
 import { observedFiles } from "../recovery/observed-files.ts";
 import { planRecovery, withRecordedDeletion } from "../recovery/recovery-plan.ts";
 import { journalUnsyncedTails } from "../recovery/unsynced-tails.ts";
-import type { LogConfig, LogDirectory, LogDirectoryEvents, LogId } from "../types.ts";
+import type { LogConfig, LogId } from "../types.ts";
+import type { LogDirectory, LogDirectoryEvents } from "../directory-types.ts";
 import { highWatermarksFileName } from "./high-watermarks.ts";
 import { findKafkaLogs, kafkaLogsMessage } from "./kafka-logs.ts";
 import { DiskLogDirectory } from "./log-directory.ts";

@@ -4,7 +4,8 @@ import type { FileCache } from "../ports/file-cache.ts";
 import type { FileLock } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { RecoveredLog } from "../recovery/log-recovery.ts";
-import type { LogConfig, LogDirectoryEvents } from "../types.ts";
+import type { LogConfig } from "../types.ts";
+import type { LogDirectoryEvents } from "../directory-types.ts";
 import type { MetaProperties } from "./meta-properties.ts";
 import type { Reserve } from "./reserve.ts";
 

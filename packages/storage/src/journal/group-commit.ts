@@ -4,7 +4,7 @@ import { logsPerTickMax, type StorageLimits } from "../limits.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError, isExhaustion } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
-import type { Outage } from "../types.ts";
+import type { Outage } from "../directory-types.ts";
 import type { Checkpointer } from "./checkpointer.ts";
 import { allEndedOrThrow } from "./concurrency.ts";
 import {

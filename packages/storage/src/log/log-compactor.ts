@@ -1,19 +1,19 @@
 import type { Offset } from "@sordini/base";
-import type { CleaningScope } from "../cleaning-scope.ts";
-import { type CleanedLog, CleaningPass } from "../cleaning/cleaning-pass.ts";
-import { dirtyPartOf } from "../cleaning/dirty-part.ts";
-import type { WrittenSegment } from "../cleaning/segment-writer.ts";
-import type { LogState, SegmentState } from "../journal/log-state.ts";
-import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
   CleaningOptions,
   CleaningReport,
+  CleaningScope,
   DirtyPart,
   LogConfig,
   ReadRequest,
   ReadResult,
   TombstoneSummary,
 } from "../types.ts";
+import { type CleanedLog, CleaningPass } from "../cleaning/cleaning-pass.ts";
+import { dirtyPartOf } from "../cleaning/dirty-part.ts";
+import type { WrittenSegment } from "../cleaning/segment-writer.ts";
+import type { LogState, SegmentState } from "../journal/log-state.ts";
+import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import { segmentPath } from "./names.ts";

@@ -6,17 +6,10 @@ import {
   type Millis,
   type Offset,
 } from "@sordini/base";
-import type { CleaningScope } from "../cleaning-scope.ts";
-import { withFillerFrom } from "../cleaning/fillers.ts";
-import { DirectoryOfflineError } from "../errors.ts";
-import type { LogIntegrity } from "../integrity-types.ts";
-import { limitedConfig, type StorageLimits } from "../limits.ts";
-import { FileError, isExhaustion } from "../ports/files.ts";
-import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
-  RecordSet,
   CleaningOptions,
   CleaningReport,
+  CleaningScope,
   DirtyPart,
   LogConfig,
   LogId,
@@ -26,10 +19,17 @@ import type {
   QuarantineRequest,
   ReadRequest,
   ReadResult,
+  RecordSet,
   SnapshotRewind,
   TimedOffset,
   TombstoneSummary,
 } from "../types.ts";
+import { withFillerFrom } from "../cleaning/fillers.ts";
+import { DirectoryOfflineError } from "../errors.ts";
+import type { LogIntegrity } from "../integrity-types.ts";
+import { limitedConfig, type StorageLimits } from "../limits.ts";
+import { FileError, isExhaustion } from "../ports/files.ts";
+import type { StoragePorts } from "../ports/storage-ports.ts";
 import { AbortedStore } from "./aborted-store.ts";
 import { CleanedByAllFile } from "./cleaned-by-all.ts";
 import { LogCompactor } from "./log-compactor.ts";

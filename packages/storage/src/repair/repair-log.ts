@@ -10,7 +10,8 @@ import {
 } from "../log/removed-logs.ts";
 import { adviceFor } from "../ports/advice.ts";
 import { FileError, type Files } from "../ports/files.ts";
-import type { LogId, RepairReport } from "../types.ts";
+import type { LogId } from "../types.ts";
+import type { RepairReport } from "../directory-types.ts";
 import { salvageLog } from "./salvage-log.ts";
 
 // Implements `sordini log repair` for one log.

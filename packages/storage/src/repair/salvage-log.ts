@@ -19,7 +19,8 @@ import { segmentOffsetsLimit } from "../limits.ts";
 import { readUntilError } from "../log/bad-sectors.ts";
 import { parseSegmentName, segmentPath } from "../log/names.ts";
 import { type File, type Files, withFile } from "../ports/files.ts";
-import type { OffsetRange, RepairReport } from "../types.ts";
+import type { OffsetRange } from "../types.ts";
+import type { RepairReport } from "../directory-types.ts";
 import { type SalvagedBatch, salvageBatches } from "./salvage-batches.ts";
 
 interface RepairOptions {
