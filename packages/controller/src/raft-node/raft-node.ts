@@ -20,30 +20,26 @@ import {
   type Input,
   knownLeader,
   type LogId,
-  type Message,
-  type Outgoing,
   type Peer,
   proposalEntriesMax,
   type RaftEvent,
   type RaftOptions,
   type RaftState,
   type ReceivedChunk,
-  type Send,
   type Snapshot,
-  type SnapshotChunkHeader,
   step,
   type Term,
   type Voter,
   type VoterChange,
 } from "@sordini/raft";
-import { appendBytesMax, raftOverloadMsMax } from "../limits.ts";
+import { raftOverloadMsMax } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
-import { fillAppend } from "./append-split.ts";
 import { DiskQueue } from "./disk-queue.ts";
 import { EntryLog } from "./entry-log.ts";
 import { EntryQuarantine } from "./entry-quarantine.ts";
 import { RaftEventLog } from "./event-log.ts";
 import { IncomingSnapshot } from "./incoming-snapshot.ts";
+import { MessageSender } from "./message-sender.ts";
 import {
   type ChangeDone,
   PendingRequests,
@@ -51,7 +47,7 @@ import {
   type ProposeResult,
   type ReadResult,
 } from "./pending-requests.ts";
-import { decodeMessage, encodeMessage } from "./raft-codec.ts";
+import { decodeMessage } from "./raft-codec.ts";
 import type { OpenedRaftStore } from "../raft-store/open.ts";
 import type { RaftStore } from "../raft-store/raft-store.ts";
 import { SnapshotSchedule } from "./snapshot-schedule.ts";
@@ -100,9 +96,6 @@ interface Waiting {
 
 const noCallbacks: Waiting = { proposals: [], change: null };
 
-/** Sends one message whose entries have already been read from the log. */
-type Transmission = () => void;
-
 /**
  * The driver of the Raft core. It feeds inputs to `step` and executes the outputs: entries go to
  * memory immediately and to disk in batches, messages wait for the write that they depend on, and
@@ -116,6 +109,7 @@ export class RaftNode {
   readonly #options: RaftNodeOptions;
   readonly #store: RaftStore;
   readonly #disk: DiskQueue;
+  readonly #sender: MessageSender;
   readonly #pending = new PendingRequests();
   readonly #incoming = new IncomingSnapshot();
   readonly #snapshots: SnapshotSchedule;
@@ -132,7 +126,6 @@ export class RaftNode {
   #proposals: Proposal[] = [];
   /** The state machine's `onLeading` is called once this entry has been applied. */
   #leadFrom: Index | null = null;
-  #outgoing: { readonly id: LogId; readonly file: Uint8Array } | null = null;
 
   constructor(options: RaftNodeOptions) {
     const { opened, nodeId } = options;
@@ -149,6 +142,15 @@ export class RaftNode {
       onPersisted: (sequence) => this.#handle({ kind: "persisted", sequence }),
       onRepaired: () => this.#onRepaired(),
       onFailure: (error) => this.#fail(error),
+    });
+    this.#sender = new MessageSender({
+      send: options.send,
+      entries: this.entries,
+      disk: this.#disk,
+      store: opened.store,
+      olderPeers: this.olderPeers,
+      isStopped: () => this.#stopped,
+      onFailure: this.#failLater,
     });
     this.#alarm = new Alarm({
       ...options,
@@ -222,7 +224,7 @@ export class RaftNode {
     const { to, message } = decodeMessage(bytes);
     this.#handle({ kind: "message", from, to, message });
     const report = this.#quarantine.reportFor(message);
-    if (report !== null) this.#transmit(from, report);
+    if (report !== null) this.#sender.transmit(from, report);
     // A new leader's commit index is current only once an entry of its term has been committed.
     if (message.kind === "append" && message.term === this.#appliedTerm) {
       this.#isCaughtUp ||= this.#applied >= message.commit;
@@ -304,7 +306,7 @@ export class RaftNode {
       this.entries.apply(output.persist);
       this.#disk.persist(output.persist, this.#quarantine.commitToStore);
     }
-    for (const send of output.sends) this.#dispatch(send);
+    for (const send of output.sends) this.#sender.dispatch(send);
     if (output.proposed !== null) this.#pending.onProposed(proposals, output.proposed);
     if (output.changed !== null && change !== null) this.#pending.onChanged(change, output.changed);
     this.#onEvents(output.events);
@@ -329,50 +331,6 @@ export class RaftNode {
       this.#pending.onLeadershipLost(event.leader);
       machine.onFollowing(event.leader, event.term);
     }
-  }
-
-  // -------------------------------------------------------------------------------------- messages
-
-  /** Reads the entries now, because the log may be truncated while the message waits for a sync. */
-  #dispatch({ to, after, message }: Send): void {
-    this.#disk.sendAfter(after, this.#prepare(to, message));
-  }
-
-  #prepare(to: Voter, message: Outgoing): Transmission {
-    if (message.kind === "snapshotChunk") return () => this.#sendChunk(to, message);
-    if (message.kind !== "append") return () => this.#transmit(to, message);
-    const entries = message.range === null ? [] : this.entries.range(message.range);
-    const appends = fillAppend(message, entries);
-    return () => {
-      for (const append of appends) this.#transmit(to, append);
-    };
-  }
-
-  #transmit(to: Voter, message: Message): void {
-    const sent = this.olderPeers.has(to.nodeId) ? { ...message, leadershipId: undefined } : message;
-    this.#options.send(to, encodeMessage({ to, message: sent }));
-  }
-
-  /** If the chunk cannot be sent, the core requests it again after a timeout. */
-  #sendChunk(to: Voter, header: SnapshotChunkHeader): void {
-    const { snapshot, position } = header;
-    const file = this.#outgoing?.id.index === snapshot.index ? this.#outgoing.file : null;
-    if (file === null) {
-      this.#loadOutgoing(snapshot, () => this.#sendChunk(to, header));
-      return;
-    }
-    const bytes = file.subarray(position, position + appendBytesMax);
-    const done = position + bytes.length >= file.length;
-    this.#transmit(to, { ...header, bytes, done });
-    if (done) this.#outgoing = null;
-  }
-
-  #loadOutgoing(id: LogId, whenLoaded: () => void): void {
-    this.#store.readSnapshotFile(id).then((file) => {
-      if (this.#stopped || file === null) return;
-      this.#outgoing = { id, file };
-      whenLoaded();
-    }, this.#failLater);
   }
 
   // ---------------------------------------------------------------------------------- applied log
