@@ -6,18 +6,12 @@ import {
   isFailure,
   type Millis,
   type Offset,
-  type RateLimitedLogger,
-  type Rng,
   sleep,
   type Timer,
-  type Timers,
 } from "@sordini/base";
 import {
   Backoff,
   boundsOf,
-  type ClusterClock,
-  type ClusterView,
-  type Components,
   downloading,
   type LeaderReplica,
   type PartitionFailure,
@@ -25,10 +19,8 @@ import {
   reconnectDelayMsMax,
   reconnectDelayMsMin,
   type ReplicaObserver,
-  slowRetryMs,
   sweepIntervalMs,
 } from "@sordini/broker/feature";
-import type { ProducerIdentity } from "@sordini/model";
 import type { OffsetSpan } from "@sordini/replication";
 import {
   shareCachedChunkBytesMax,
@@ -37,33 +29,19 @@ import {
   shareWriteDelayMs,
   workerGraceMs,
 } from "../limits.ts";
-import type { LoadedShareState, PartitionLeaders, ShareStateStore } from "../queue-ports.ts";
+import type { LoadedShareState, ShareStateStore } from "../queue-ports.ts";
 import type { Acknowledgement, PartitionAcknowledgements } from "../window/acknowledgements.ts";
 import { reasonsKeptMax, type ShareWindow, type WindowContext } from "../window/share-window.ts";
 import { acquireChunk, type FetchDemand } from "./acquire-chunk.ts";
 import type { AcquiredRecords } from "./api.ts";
-import {
-  type Chunk,
-  type ChunkBatch,
-  ChunkReader,
-  type ChunkReaderOptions,
-  isCostlyToSearch,
-} from "./chunk-reader.ts";
-import type { DeadLetterTopicOptions } from "./dead-letter-topic.ts";
-import { writeDeadLetters } from "./dead-letters.ts";
+import { type Chunk, type ChunkBatch, ChunkReader, isCostlyToSearch } from "./chunk-reader.ts";
+import { type DeadLetterHost, DeadLetterWriter } from "./dead-letter-writer.ts";
 import { loadWindow } from "./load-window.ts";
 import { type EventCounter, StateWriter } from "./state-writer.ts";
 
 /** The services that all share partitions of a broker use. */
-export interface SharePartitionHost extends ChunkReaderOptions, DeadLetterTopicOptions {
-  readonly view: ClusterView;
-  readonly clock: ClusterClock;
-  readonly timers: Timers;
-  readonly rng: Rng;
-  readonly warnings: RateLimitedLogger;
+export interface SharePartitionHost extends DeadLetterHost {
   readonly store: ShareStateStore;
-  readonly leaders: PartitionLeaders;
-  readonly producerIds: Pick<Components["producerIds"], "init">;
   readonly counter: EventCounter;
   /** The memory of all windows, by principal. See `shareCosts`. */
   readonly memory: Budget;
@@ -102,6 +80,7 @@ export class SharePartition implements ReplicaObserver {
   readonly #host: SharePartitionHost;
   readonly #options: SharePartitionOptions;
   readonly #reader: ChunkReader;
+  readonly #letters: DeadLetterWriter;
   #loaded: Loaded | null = null;
   #loadError: Failure | null = null;
   #reading: Promise<Chunk | Failure> | null = null;
@@ -111,10 +90,6 @@ export class SharePartition implements ReplicaObserver {
   #sweepAtMs: Millis;
   /** The time until which the locks of workers were extended after the last pause. */
   #caughtUpAtMs = -Infinity;
-  #isWritingDeadLetters = false;
-  #lettersFailingSinceMs: Millis | null = null;
-  /** The producer of the last batch of dead letters. All batches of this load share its id. */
-  #producer: ProducerIdentity | null = null;
   #chargedCost = 0;
   #isPaused = false;
 
@@ -122,6 +97,15 @@ export class SharePartition implements ReplicaObserver {
     this.#host = host;
     this.#options = options;
     this.#reader = new ChunkReader(options.leader, host);
+    this.#letters = new DeadLetterWriter(host, {
+      groupId: options.groupId,
+      leader: options.leader,
+      isClosed: () => this.isClosed,
+      onFinished: (lostCount) => {
+        this.#reportExpired(lostCount);
+        this.#onChanged();
+      },
+    });
     this.#sweepAtMs = host.clock.monotonicMs() + sweepIntervalMs;
     options.leader.observe(this);
     this.#charge(shareCosts.window);
@@ -145,8 +129,7 @@ export class SharePartition implements ReplicaObserver {
 
   /** For how long every attempt to write the dead letters has failed, or 0. */
   get deadLettersFailingMs(): Millis {
-    const now = this.#host.clock.monotonicMs();
-    return now - (this.#lettersFailingSinceMs ?? now);
+    return this.#letters.failingMs;
   }
 
   /** The first offsets that a fetch could acquire now, or null. */
@@ -366,8 +349,7 @@ export class SharePartition implements ReplicaObserver {
       const delayMs = Math.max(1, Math.ceil(atMs - now));
       this.#timer = { atMs, handle: timers.after(delayMs, () => this.#onTimer(atMs)) };
     }
-    if (owesLetters(window) && !this.#isWritingDeadLetters)
-      void this.#writeDeadLetters(this.#loaded);
+    this.#letters.startIfOwed(window, this.#loaded.writer);
     this.onCommitted();
   }
 
@@ -401,57 +383,6 @@ export class SharePartition implements ReplicaObserver {
     this.#onChanged();
   }
 
-  /**
-   * Writes dead letters until none is pending. It stores a record's failure first, then appends the
-   * dead letter, and only then finishes the record, so that a crash cannot lose the dead letter.
-   */
-  async #writeDeadLetters({ window, writer }: Loaded): Promise<void> {
-    const { groupId, leader } = this.#options;
-    const onFinished = (offsets: readonly Offset[], lostCount: number): void => {
-      for (const from of offsets) window.onDeadLettered({ from, to: from + 1 });
-      window.countAsExpired(lostCount);
-      this.#reportExpired(lostCount);
-      this.#onChanged();
-    };
-    const options = {
-      ...this.#host,
-      groupId,
-      leader,
-      onFinished,
-      window,
-      chunkReader: new ChunkReader(leader, this.#host),
-      commit: () => writer.flush(),
-      nextProducer: async () => {
-        const next = await this.#host.producerIds.init(this.#producer);
-        if (!isFailure(next)) this.#producer = next;
-        return next;
-      },
-      isClosed: () => this.isClosed,
-    };
-    const backoff = new Backoff({
-      minMs: slowRetryMs / 4,
-      maxMs: sweepIntervalMs,
-      rng: options.rng,
-    });
-    this.#isWritingDeadLetters = true;
-    while (owesLetters(window)) {
-      const ranges = window.pendingDeadLetters();
-      if ((await writer.flush()) !== null) return;
-      const problem = await writeDeadLetters(ranges, options);
-      if (problem === null) this.#lettersFailingSinceMs = null;
-      if (problem === null || this.isClosed) continue;
-      this.#lettersFailingSinceMs ??= this.#host.clock.monotonicMs();
-      this.#host.warnings.report("deadLetters", {
-        logMessage: "A share group's dead letters cannot be written, and will be retried",
-        fields: { group: groupId, partition: leader.name, reason: problem.message },
-      });
-      await sleep(this.#host.timers, backoff.next());
-    }
-    this.#isWritingDeadLetters = false;
-    this.#lettersFailingSinceMs = null;
-    void writer.flush();
-  }
-
   #reportExpired(count: number): void {
     if (count === 0) return;
     const { groupId: group, leader } = this.#options;
@@ -471,10 +402,6 @@ export class SharePartition implements ReplicaObserver {
     if (added > 0) this.#host.memory.acquire(this.#options.principal, added);
     else this.#host.memory.release(this.#options.principal, -added);
   }
-}
-
-function owesLetters({ counts, jobs }: ShareWindow): boolean {
-  return counts.deadLettering > 0 || jobs.letterIntent !== null;
 }
 
 const unloaded = failure(
