@@ -12,7 +12,7 @@ import { unlessReplaced } from "../cluster/replacement.ts";
 import type { SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import { Guard } from "../runtime/guard.ts";
-import type { Runtime, Waiting } from "../runtime/runtime.ts";
+import type { Runtime } from "../runtime/runtime.ts";
 import type { RegistryCallOptions, SchemaRegistryOptions } from "../types/schema-registry.ts";
 import { Wait, WaitReporter } from "../retries/wait-reporter.ts";
 import { abortable } from "../retries/waiting.ts";
@@ -56,10 +56,8 @@ export class RegistryCalls {
     this.#context = context;
     // A failure while reporting a wait must not fail the call.
     const timers = new Guard(() => undefined).timers(runtime.timers);
-    const report = runtime.reportWait;
-    const reportWait =
-      report && context.rest ? (waiting: Waiting) => report(namingRegistry(waiting)) : report;
-    this.#waits = new WaitReporter({ ...runtime, timers, reportWait });
+    const server = context.rest ? "the schema registry" : undefined;
+    this.#waits = new WaitReporter({ ...runtime, timers }, server);
   }
 
   /**
@@ -154,9 +152,4 @@ export class RegistryCalls {
     this.#lookup ??= callAny(this.#context, call, lookupCall).finally(() => (this.#lookup = null));
     return this.#lookup;
   }
-}
-
-/** A wait without a topic is reported as one for a broker, which a REST registry is not. */
-function namingRegistry(waiting: Waiting): Waiting {
-  return { ...waiting, reason: waiting.reason.replace("a broker", "the schema registry") };
 }

@@ -20,6 +20,7 @@ import type { TopicDefinition } from "../types/topic.ts";
 import { RegistryCalls, type RegistryContext } from "./calls.ts";
 import { checkTopics } from "./dry-run.ts";
 import { checkConfig, checkMinimums, fieldsOf, toSchema } from "./requests.ts";
+import { unlessRefused } from "./optional-requests.ts";
 
 /** The errors with which the registry reports that the target of a deletion is gone. */
 const alreadyDeleted: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
@@ -221,11 +222,8 @@ async function runDeletion<Name extends RegistryLeaderOperation>(
   { name, request, target }: Deletion<Name>,
   { signal }: RegistryCallOptions,
 ): Promise<RegistryResponse<Name>> {
-  const existing = await target.catch((error: unknown) => {
-    // If the registry refuses the read, the deletion itself reports the more precise error.
-    if (error instanceof SordiniError && !error.retriable) return null;
-    throw error;
-  });
+  // If the registry refuses the read, the deletion itself reports the more precise error.
+  const existing = await unlessRefused(target);
   let wasRetried = false;
   try {
     return await calls.call(name, request, { signal, onRetry: () => (wasRetried = true) });

@@ -48,11 +48,14 @@ export class Wait {
  */
 export class WaitReporter {
   readonly #runtime: Pick<Runtime, "clock" | "timers" | "reportWait">;
+  readonly #server: string;
   readonly #open = new Set<Wait>();
   #ticking: Timer | null = null;
   #notBeforeMs = Number.NEGATIVE_INFINITY;
 
-  constructor(runtime: Pick<Runtime, "clock" | "timers" | "reportWait">) {
+  /** `server` names the target of a wait without a topic. */
+  constructor(runtime: Pick<Runtime, "clock" | "timers" | "reportWait">, server = "a broker") {
+    this.#server = server;
     this.#runtime = runtime;
   }
 
@@ -82,12 +85,12 @@ export class WaitReporter {
     const partitions = new Set<string>();
     for (const one of this.#all(stuck)) {
       if (now - one.sinceMs < waitingAfterMs) continue;
-      if (one.target.partition !== null) partitions.add(nameOf(one.target));
+      if (one.target.partition !== null) partitions.add(nameOf(one.target, this.#server));
       if (longest === null || one.sinceMs < longest.sinceMs) longest = one;
     }
     if (longest === null) return;
     this.#notBeforeMs = now + waitingAgainMs;
-    reportWait(describe(longest, { now, partitions: partitions.size }));
+    reportWait(describe(longest, { now, partitions: partitions.size, server: this.#server }));
   }
 
   *#all(stuck: Iterable<Stuck>): Generator<Stuck> {
@@ -103,20 +106,28 @@ export class WaitReporter {
   }
 }
 
+interface ReportContext {
+  readonly now: Millis;
+  /** How many partitions are stuck. */
+  readonly partitions: number;
+  readonly server: string;
+}
+
 function describe(
   { target, sinceMs, attempts, error }: Stuck,
-  { now, partitions }: { readonly now: Millis; readonly partitions: number },
+  { now, partitions, server }: ReportContext,
 ): Waiting {
   const { topic, partition } = target;
   const waitedMs = Math.round(now - sinceMs);
   const others = partition === null ? partitions : partitions - 1;
   const more = others === 0 ? "" : ` and ${others} more`;
   const detail = error === null ? "no response yet" : error.message;
-  const reason = `waiting for ${nameOf(target)}${more} for ${inSeconds(waitedMs)}: ${detail}`;
+  const name = nameOf(target, server);
+  const reason = `waiting for ${name}${more} for ${inSeconds(waitedMs)}: ${detail}`;
   return { topic, partition, partitions, waitedMs, attempts, code: error?.code ?? null, reason };
 }
 
-function nameOf({ topic, partition }: WaitTarget): string {
-  if (topic === null) return "a broker";
+function nameOf({ topic, partition }: WaitTarget, server: string): string {
+  if (topic === null) return server;
   return partition === null ? `topic "${topic}"` : `${topic}-${partition}`;
 }
