@@ -88,8 +88,8 @@ const steps = fc.array(
 );
 const keyLists = fc.array(fc.constantFrom("a", "b", "c", null), { maxLength: 40, size: "max" });
 
-test("every task ends once and in the order of its key, whatever fails or is slow", () => {
-  fc.assert(
+test("every task ends once and in the order of its key, whatever fails or is slow", async () => {
+  await fc.assert(
     fc.property(keyLists, steps, (keys, actions) => {
       const partition = new Partition(keys);
       const { queues } = partition;
