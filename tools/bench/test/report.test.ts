@@ -103,7 +103,8 @@ describe("the documents", () => {
 
   test("show losses, but no targets", () => {
     const page = squeezed(documents.get("docs/performance.md"));
-    expect(page).toContain("| Large batches (`bulk-rf3`): MB/s | 50 | 100 | 0.50 | 2.0× worse |");
+    expect(page).toContain("| Large batches (`bulk-rf3`): MB/s | 50 | 100 | 2.0× worse |");
+    expect(page).toContain("| `move-tiny` | 50 | 400 | 50 | 400 |");
     expect(page).toContain("Sordini abc1234, Kafka 4.4.0, kafkajs 2.2.4.");
     expect(page).not.toContain("MISSED");
     expect(documents.get("README.md")).toContain("large batches at 50% of Kafka's rate");

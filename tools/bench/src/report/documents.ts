@@ -49,7 +49,9 @@ export function documentsOf(results: Results, read: (path: string) => string): M
   const clients = linesIn(otherSections.clients);
   const sections = Object.entries(brokerSections).flatMap(([title, names]) => [
     [`**${title}**`],
-    ...linesIn(names).map((line) => cellsOf(line, { namesPeer: false })),
+    ...linesIn(names)
+      .filter((line) => !isBystander(line))
+      .map((line) => cellsOf(line, { namesPeer: false })),
   ]);
   const peerTable = (names: readonly string[]): string =>
     comparisonTable(
@@ -63,6 +65,7 @@ export function documentsOf(results: Results, read: (path: string) => string): M
     "docs/performance.md": {
       conditions: `${describeConditions(results)}${gaps}`,
       brokers: comparisonTable(sections, kafka.side),
+      bystander: bystanderTable(brokers.filter(isBystander)),
       clients: clientTable(clients),
       serdes: peerTable(otherSections.serdes),
       streams: peerTable(otherSections.streams),
@@ -86,7 +89,7 @@ export function documentsOf(results: Results, read: (path: string) => string): M
 
 function comparisonTable(cells: readonly (readonly string[])[], peerTitle: string): string {
   if (cells.length === 0) return "Nothing was measured.";
-  const titles = ["Measurement", ownSide, "Beside", peerTitle, "Ratio", `${ownSide} is`];
+  const titles = ["Measurement", ownSide, "Beside", peerTitle, `${ownSide} is`];
   return figureTable(titles, cells);
 }
 
@@ -98,14 +101,31 @@ function cellsOf(line: Line, { namesPeer }: { readonly namesPeer: boolean }): re
   const own = [isFirst ? `${row.title} (\`${row.name}\`): ${what}` : `… ${what}`];
   const [other] = line.others;
   if (other === undefined) return [...own, formatNumber(ours.value)];
+  const verdict = verdictOf(other.ratio, metric.better);
+  const error = other.ratio?.error ?? null;
   return [
     ...own,
     formatNumber(ours.value),
     namesPeer ? other.side : "",
     formatNumber(other.value),
-    formatRatio(other.ratio),
-    verdictOf(other.ratio, metric.better),
+    error === null ? verdict : `${verdict} (±${Math.ceil(error * 100)}%)`,
   ];
+}
+
+function isBystander({ metric }: Line): boolean {
+  return metric.label?.startsWith("bystander") === true;
+}
+
+/** Returns a table with one line for each load, and both sides' median and longest waits. */
+function bystanderTable(lines: readonly Line[]): string {
+  const cells = [...Map.groupBy(lines, ({ row }) => row)].map(([row, metrics]) => [
+    `\`${row.name}\``,
+    ...metrics
+      .flatMap(({ ours, others }) => [ours, ...others])
+      .map(({ value }) => formatNumber(value)),
+  ]);
+  const titles = ["Median", "Longest"].flatMap((wait) => [`${wait}, ms: ${ownSide}`, kafka.side]);
+  return figureTable(["Load", ...titles], cells);
 }
 
 /** Returns a table with one line for each program, and one column for each metric. */

@@ -36,7 +36,8 @@ export function formatTable(): string {
     "Seconds without writes: Sordini",
     "Kafka",
   ];
-  return [figureTable(titles, rows), "", ...products.flatMap(formatConditions)].join("\n");
+  const conditions = products.flatMap(formatConditions).join("; ");
+  return `${figureTable(titles, rows)}\n\nMeasured: ${conditions}.`;
 }
 
 function formatLost(result: Result | undefined): string {
@@ -53,12 +54,12 @@ function formatOutage(result: Result | undefined): string {
 function formatConditions(product: Product): string[] {
   const results = Object.values(readResults(product));
   if (results.length === 0) return [];
-  const all = (key: "version" | "date" | "cores") =>
+  const all = (key: "version" | "cores") =>
     [...new Set(results.map((each) => each[key]))].join(" or ");
   const loads = results.map(({ loadAverage }) => loadAverage);
   return [
-    `- ${names[product]} ${all("version")} was measured on ${all("date")}, on ${all("cores")} ` +
-      `cores with a load average of ${Math.min(...loads)} to ${Math.max(...loads)}.`,
+    `${names[product]} ${all("version")} on ${all("cores")} cores, ` +
+      `at a load of ${Math.min(...loads)} to ${Math.max(...loads)}`,
   ];
 }
 
