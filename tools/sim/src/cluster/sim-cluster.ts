@@ -1,5 +1,4 @@
 import {
-  isFailure,
   type LogSink,
   type Millis,
   type NodeId,
@@ -8,8 +7,7 @@ import {
   type Uuid,
 } from "@sordini/base";
 import { schemasTopic } from "@sordini/model/schemas";
-import { decodeMessage } from "@sordini/controller";
-import type { Controller } from "@sordini/controller";
+import { type Controller, decodeMessage } from "@sordini/controller";
 import {
   type AclSettings,
   type Broker,
@@ -25,14 +23,7 @@ import {
   type LogReport,
   type PartitionRef,
 } from "@sordini/metadata";
-import {
-  type Index,
-  isMember,
-  type Term,
-  type Voter,
-  type VoterChange,
-  type VotersAt,
-} from "@sordini/raft";
+import type { Term, VoterChange } from "@sordini/raft";
 import { FileError, KeyValueStoreError } from "@sordini/storage";
 import { Chance } from "@sordini/toolkit/chance";
 import type {
@@ -52,10 +43,12 @@ import { isAppTopic } from "../checkers/streams/app.ts";
 import { AppendedBatches } from "../checkers/appended-batches.ts";
 import { Counts, rowPrefix } from "./counts.ts";
 import { durableRaftOf } from "./durable-raft.ts";
+import { type LeadershipListener, LeadershipWatch } from "./leadership-watch.ts";
 import { countChanges } from "./metadata-changes.ts";
 import type { Shape } from "./shape.ts";
 import { ReplacedError, DiskSpaceFreedError, type NodeSecurity, SimNode } from "./sim-node.ts";
 import { SimObjectStore } from "./sim-object-store.ts";
+import { type KnownVoters, VoterWatch } from "./voter-watch.ts";
 
 /** The topic for which clients schedule records. */
 export const delayedTopic = "delayed";
@@ -80,9 +73,6 @@ export interface SimClusterOptions {
 export interface SimPipeline extends PipelineOptions {
   readonly aclSettings?: AclSettings;
 }
-
-/** Called when a new Raft leader is elected, and again when it first commits an entry. */
-export type LeadershipListener = (leader: SimNode, event: "elected" | "commits") => void;
 
 /** The first id of controllers that are not brokers. */
 const firstControllerId = 101;
@@ -117,19 +107,14 @@ export class SimCluster implements ClusterView, Listeners {
   /** How far clocks may be off without being outvoted. One wrong clock does not count (I81). */
   clockSkewMs = 0;
   #imageAt = 0;
-  /** The committed voter set, which is kept even while no running controller knows it. */
-  #committedVoters: VotersAt = { index: -1, voters: [] };
-  /** The requested voter changes, each with the process that executes it. */
-  readonly #voterChanges: { readonly by: SimProcess; isDone: boolean }[] = [];
+  readonly #voterWatch: VoterWatch;
+  readonly #leadership = new LeadershipWatch();
   readonly #firstVoters: readonly NodeId[];
   readonly #spares: readonly NodeId[];
   readonly #options: SimClusterOptions;
   #checkers: readonly StateChecker[];
   readonly #touched = new Set<SimNode>();
   readonly #clients: SimProcess[] = [];
-  /** The newest leader's term, and its commit index at election (null once that has advanced). */
-  #leadership: { readonly term: Term; readonly commit: Index | null } = { term: 0, commit: null };
-  readonly #leadershipListeners: LeadershipListener[] = [];
   readonly #imageListeners: (() => void)[] = [];
   /** Called when a node's process exits by itself, so that the nemesis can restart it. */
   onNodeDied: (node: SimNode) => void = () => undefined;
@@ -143,6 +128,7 @@ export class SimCluster implements ClusterView, Listeners {
   constructor(options: SimClusterOptions) {
     const { world, shape, sibling } = options;
     this.counts = sibling?.counts ?? new Counts();
+    this.#voterWatch = new VoterWatch(shape, this.counts);
     this.#options = options;
     this.world = world;
     this.shape = shape;
@@ -207,41 +193,14 @@ export class SimCluster implements ClusterView, Listeners {
     return this.nodes().find(({ controller }) => controller?.isActive === true);
   }
 
-  /**
-   * The newest voter set that a running controller knows. `isCertain` is true if no other set can
-   * become effective without a new request. After the first voter change, that requires all
-   * controllers to agree and no change to be pending. If controllers join automatically, all of
-   * them must also be voters.
-   */
-  get voters(): { readonly voters: readonly Voter[]; readonly isCertain: boolean } {
-    const controllers = [...this.machines.values()].filter(({ roles }) => roles.controller);
-    const cores = controllers.flatMap(({ controller }) => controller?.raft.core ?? []);
-    const sets = cores.map(({ log }) => log.voters.entries.at(-1) as VotersAt);
-    const newest = [...sets, this.#committedVoters].reduce((a, b) => (b.index > a.index ? b : a));
-    // Indexes cannot be compared, because a snapshot stores the set under its own index.
-    const isSame = sets.every(({ voters }) => isSameSet(voters, newest.voters));
-    const isCommitted = cores.some(({ commit }) => commit >= newest.index);
-    const isAgreed = cores.length === controllers.length && isSame && isCommitted;
-    const isSettled = this.#voterChanges.every(({ by, isDone }) => isDone || by.isDead);
-    const { autoJoin } = this.shape.controller;
-    const isJoining = autoJoin && cores.some(({ self }) => !isMember(newest.voters, self));
-    const isInitial = !autoJoin && this.#voterChanges.length === 0;
-    const isCertain = isInitial || (isAgreed && isSettled && !isJoining);
-    return { voters: newest.voters, isCertain };
+  get voters(): KnownVoters {
+    return this.#voterWatch.newestAmong(this.machines.values());
   }
 
   /** Sends a voter change to the active controller, if there is one. */
   changeVoters(change: VoterChange): void {
-    const { controller, process } = this.active ?? {};
-    if (!controller || !process) return;
-    const pending = { by: process, isDone: false };
-    this.#voterChanges.push(pending);
-    process.run(() => {
-      void controller.changeVoters(change).then((response) => {
-        pending.isDone = true;
-        this.counts.add(isFailure(response) ? "voter change refused" : `voters: ${change.kind}`);
-      });
-    });
+    const { active } = this;
+    if (active !== undefined) this.#voterWatch.change(active, change);
   }
 
   /** The metadata offset of `image`. */
@@ -251,7 +210,7 @@ export class SimCluster implements ClusterView, Listeners {
 
   /** Registers a listener for the election and the first commit of each Raft leader. */
   onLeadership(listener: LeadershipListener): void {
-    this.#leadershipListeners.push(listener);
+    this.#leadership.listen(listener);
   }
 
   /** Registers a listener that runs after each event that commits metadata. */
@@ -357,7 +316,7 @@ export class SimCluster implements ClusterView, Listeners {
   afterEvent(): void {
     for (const node of this.#touched) {
       this.#noteImage(node);
-      this.#noteLeadership(node);
+      this.#leadership.note(node);
       for (const checker of this.#checkers) checker.afterEvent?.(node);
     }
     this.#touched.clear();
@@ -404,23 +363,7 @@ export class SimCluster implements ClusterView, Listeners {
     countChanges(this.image, controller.image, this.counts);
     this.image = controller.image;
     for (const listener of this.#imageListeners) listener();
-    const { log, commit } = controller.raft.core;
-    this.#committedVoters =
-      log.voters.entries.findLast(({ index }) => index <= commit) ?? this.#committedVoters;
-  }
-
-  #noteLeadership(node: SimNode): void {
-    const { role, disk, commit } = node.controller?.raft.core ?? {};
-    if (role?.kind !== "leader" || disk === undefined || commit === undefined) return;
-    const { term } = disk.hardState;
-    const { term: ledTerm, commit: before } = this.#leadership;
-    if (term > ledTerm) {
-      this.#leadership = { term, commit };
-      for (const listener of this.#leadershipListeners) listener(node, "elected");
-    } else if (term === ledTerm && before !== null && commit > before) {
-      this.#leadership = { term, commit: null };
-      for (const listener of this.#leadershipListeners) listener(node, "commits");
-    }
+    this.#voterWatch.noteCommit(controller);
   }
 
   #onRaftSend(node: SimNode, bytes: Uint8Array): void {
@@ -481,10 +424,6 @@ export class SimCluster implements ClusterView, Listeners {
 function endOf(error: unknown): string {
   if (error instanceof ReplacedError) return "replaced";
   return error instanceof DiskSpaceFreedError ? "disk space freed" : "disk failure";
-}
-
-function isSameSet(a: readonly Voter[], b: readonly Voter[]): boolean {
-  return a.length === b.length && a.every((voter) => isMember(b, voter));
 }
 
 function ids(first: NodeId, count: number): NodeId[] {

@@ -1,6 +1,7 @@
 import type { Millis, NodeId } from "@sordini/base";
 import type { Chance } from "@sordini/toolkit/chance";
-import type { LeadershipListener, SimCluster } from "../cluster/sim-cluster.ts";
+import type { LeadershipListener } from "../cluster/leadership-watch.ts";
+import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import type { Topics } from "../workload/topics.ts";
 import { CorruptionBudget } from "./corruption-budget.ts";
@@ -92,7 +93,7 @@ export class Nemesis {
 
   /**
    * Returns true if the ISRs of the node's partitions stay large enough without it. An ISR is about
-   * to shrink if its leader has a proposal (seed 3028), or a log is offline (seed 4000147045).
+   * to shrink if its leader has a proposal, or a log is offline.
    */
   #isNotNeeded({ nodeId }: SimNode): boolean {
     const { image, shape } = this.cluster;
@@ -134,8 +135,8 @@ export class Nemesis {
 
   /**
    * Restarts a broker whose directory goes offline because an injected error surfaces after the
-   * faults have ended (seed 90001032). If no error was injected, an offline directory is a bug, so
-   * the broker is not restarted.
+   * faults have ended. If no error was injected, an offline directory is a bug, so the broker is
+   * not restarted.
    */
   #restartAfterLateError(node: SimNode): void {
     if (node.disk.injectedErrors === 0) return;

@@ -1,4 +1,5 @@
-import { keepsAll, type ShapeOverrides } from "../cluster/shape.ts";
+import type { ShapeOverrides } from "../cluster/draw-shape.ts";
+import { keepsAll } from "../cluster/shape.ts";
 import { fastSync, instantIo } from "../cluster/sim-disk.ts";
 import type { FaultFocus } from "../run/focus.ts";
 

@@ -2,7 +2,7 @@ import { assert, type Millis } from "@sordini/base";
 import { encodeRecords } from "@sordini/metadata";
 import { Chance } from "@sordini/toolkit/chance";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import { hasManyPartitions } from "../cluster/shape.ts";
+import { hasManyPartitions } from "../cluster/many-partitions.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import { starve } from "../faults/overload-faults.ts";

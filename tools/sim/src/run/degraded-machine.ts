@@ -3,7 +3,7 @@ import { brokersOf, hostOf, partitionsOf, topicByName } from "@sordini/metadata"
 import { Chance } from "@sordini/toolkit/chance";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { checkNoneDegraded, checkWriteTime } from "../checkers/write-liveness.ts";
-import { hasManyPartitions } from "../cluster/shape.ts";
+import { hasManyPartitions } from "../cluster/many-partitions.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import {
   endDegradation,

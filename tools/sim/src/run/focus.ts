@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import { Chance } from "@sordini/toolkit/chance";
-import { drawShape, type ShapeOverrides } from "../cluster/shape.ts";
+import { drawShape, type ShapeOverrides } from "../cluster/draw-shape.ts";
 import { drawActionsOf } from "../faults/index.ts";
 import { World } from "../world/world.ts";
 import { drawDisasterScenario, drawManyPartitionsScenario, type Scenario } from "./scenario.ts";

@@ -16,7 +16,7 @@ import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { findUnraised } from "../checkers/moves/factor-checker.ts";
 import { findImbalance, findRemovedReplica } from "../checkers/moves/layout.ts";
 import { unthrottledBytesPerSecond } from "../cluster/move-shape.ts";
-import { staticConfigsOf } from "../cluster/shape.ts";
+import { staticConfigsOf } from "../cluster/static-configs.ts";
 import { ClusterClient } from "../workload/cluster-client.ts";
 import {
   balancerModeKey,

@@ -1,6 +1,7 @@
 import type { Millis } from "@sordini/base";
 import { Chance } from "@sordini/toolkit/chance";
-import { drawShape, keepsAll, type ShapeOverrides } from "../cluster/shape.ts";
+import { drawShape, type ShapeOverrides } from "../cluster/draw-shape.ts";
+import { keepsAll } from "../cluster/shape.ts";
 import { fastSync, instantIo } from "../cluster/sim-disk.ts";
 import { diskFaults } from "../faults/disk-faults.ts";
 import type { Fault } from "../faults/fault.ts";

@@ -1,6 +1,8 @@
 import type { Millis } from "@sordini/base";
 import { Chance } from "@sordini/toolkit/chance";
-import { drawShape, type Shape, withManyPartitions } from "../cluster/shape.ts";
+import { drawShape } from "../cluster/draw-shape.ts";
+import { withManyPartitions } from "../cluster/many-partitions.ts";
+import type { Shape } from "../cluster/shape.ts";
 import type { Action } from "../faults/fault.ts";
 import { drawActions, drawSparseFailovers } from "../faults/index.ts";
 import { World } from "../world/world.ts";

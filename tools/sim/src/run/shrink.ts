@@ -6,7 +6,7 @@
 // Shrinking is bounded by runs and simulated events rather than by real time, so that a seed
 // shrinks to the same scenario on every machine.
 
-import { withValidReplication } from "../cluster/shape.ts";
+import { withValidReplication } from "../cluster/draw-shape.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface Trial {

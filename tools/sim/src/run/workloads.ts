@@ -1,7 +1,8 @@
 import { followCommittedLog } from "../checkers/committed-log.ts";
 import type { ReplicationChecker } from "../checkers/replication/replication-checker.ts";
 import { hasMoves } from "../cluster/move-shape.ts";
-import { hasManyPartitions, rackOf, type Shape } from "../cluster/shape.ts";
+import { hasManyPartitions } from "../cluster/many-partitions.ts";
+import { rackOf, type Shape } from "../cluster/shape.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { AcksOneLoad } from "../workload/acks-one-load.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";

@@ -1,7 +1,8 @@
 import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
 import { emptyImage, type TopicConfig, topicConfig } from "@sordini/metadata";
-import { drawShape, staticConfigsOf } from "../../src/cluster/shape.ts";
+import { drawShape } from "../../src/cluster/draw-shape.ts";
+import { staticConfigsOf } from "../../src/cluster/static-configs.ts";
 
 /** The topic settings that shapes deliberately do not vary, each with the reason. */
 const constants: Partial<Record<keyof TopicConfig, string>> = {

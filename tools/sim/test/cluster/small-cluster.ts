@@ -1,7 +1,8 @@
 import { topicByName } from "@sordini/metadata";
 import { Chance } from "@sordini/toolkit/chance";
 import type { StateChecker } from "../../src/checkers/cluster-view.ts";
-import { drawShape, type Shape } from "../../src/cluster/shape.ts";
+import { drawShape } from "../../src/cluster/draw-shape.ts";
+import type { Shape } from "../../src/cluster/shape.ts";
 import { SimCluster, type SimPipeline } from "../../src/cluster/sim-cluster.ts";
 import { instantIo } from "../../src/cluster/sim-disk.ts";
 import { permanentTopic, Topics } from "../../src/workload/topics.ts";

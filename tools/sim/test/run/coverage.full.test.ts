@@ -2,7 +2,7 @@ import { Chance } from "@sordini/toolkit/chance";
 import { describe, expect, inject, test } from "vitest";
 import { runMany } from "../../src/cli/run-many.ts";
 import { missingFrom, Tally } from "../../src/cli/tally.ts";
-import type { ShapeOverrides } from "../../src/cluster/shape.ts";
+import type { ShapeOverrides } from "../../src/cluster/draw-shape.ts";
 import { instantIo } from "../../src/cluster/sim-disk.ts";
 import { faults } from "../../src/faults/index.ts";
 import { drawFocusedScenario, type Focus } from "../../src/run/focus.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { hasManyPartitions } from "../../src/cluster/shape.ts";
+import { hasManyPartitions } from "../../src/cluster/many-partitions.ts";
 import { drawFocusedScenario } from "../../src/run/focus.ts";
 
 const seeds = [1, 2, 3, 4, 5];

@@ -1,7 +1,8 @@
 import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
 import type { SordiniError } from "@sordini/client";
-import { drawShape, keepsAll } from "../../src/cluster/shape.ts";
+import { drawShape } from "../../src/cluster/draw-shape.ts";
+import { keepsAll } from "../../src/cluster/shape.ts";
 import { SimCluster } from "../../src/cluster/sim-cluster.ts";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import { withoutRealWorld } from "../../src/world/forbidden.ts";
