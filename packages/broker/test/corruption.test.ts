@@ -123,7 +123,7 @@ test("a corrupt replica repeats its proposal until it has left the ISR", async (
   expect((await cluster.at(3 - leader).read(flights)).join("")).toBe("abcde");
 });
 
-// The last ISR member stays the leader, and a repair needs its files (seed 143).
+// The last ISR member stays the leader, and a repair needs its files.
 test("DeleteRecords is refused on a corrupt log, which an operator may still repair", async () => {
   const cluster = await TestCluster.start([1]);
   const flights = await cluster.topic("flights");

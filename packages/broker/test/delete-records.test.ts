@@ -59,8 +59,8 @@ describe("DeleteRecords", () => {
     expect(await cluster.at(1).read(flights, 2)).toEqual(["c", "d"]);
   });
 
-  // In seed 3230647987, the attempt met a corrupt batch. Only a push made the follower try again,
-  // and a partition below its minimum ISR gets no records to push.
+  // The attempt fails if it meets a corrupt batch. The follower cannot wait for a push to try
+  // again, because a partition below its minimum ISR gets no records to push.
   test("a follower that fails to delete tries again, and rejoins an idle partition", async () => {
     const world = await replicated([1, 2], ["a", "b", "c"]);
     const { cluster, flights } = world;

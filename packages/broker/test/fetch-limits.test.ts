@@ -105,6 +105,7 @@ test("a fetch does not wait when the next batch exceeds the response's limit", a
   expect(polled.counts).toEqual([1, 0]);
 });
 
+// Reading many small segments from a slow disk would make the client time out repeatedly.
 test("a fetch whose wait has ended does not start another disk read of a partition", async () => {
   const values = Array.from({ length: 5 }, () => "x".repeat(600_000));
   const { fetch } = await start([values], { isOnDisk: true });

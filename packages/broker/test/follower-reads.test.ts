@@ -187,6 +187,7 @@ describe("a follower of an idle partition", () => {
     return { cluster, flights, partition };
   }
 
+  // Without a retry, a follower of an idle partition would serve no consumers.
   test("retries a failed load of its producer state after a delay", async () => {
     const { cluster, flights, partition } = await startUnloaded();
     const loadSnapshot = vi.spyOn(partition.log!, "loadSnapshot");

@@ -390,6 +390,7 @@ function joining(groupId: string, topics: readonly string[]) {
   } as const;
 }
 
+// A commit can outlast the member's session, and by then another member owns the partition.
 test("a member that expires while its assignment commits does not receive it", async () => {
   const { cluster, client } = await startWithGroup();
   await configure(cluster, "group.consumer.session.timeout.ms", 100);

@@ -309,7 +309,7 @@ describe("a follower whose segment was emptied while it was down", () => {
     expect(await cluster.at(2).read(flights)).toEqual(["a", "b"]);
   });
 
-  // The simulator found that the broker retried the replacement in a tight loop.
+  // The broker would otherwise retry the replacement in a tight loop.
   test("is not replaced repeatedly if its directory fails too", async () => {
     const { cluster, flights, files } = await emptiedFollower();
     await cluster.launch(2);

@@ -259,8 +259,8 @@ describe("streams", () => {
     expect(await cluster.at(1).read(flights)).toEqual([...values, "end"]);
   });
 
-  // A chaos test found that this report was dropped. Without new records no other report followed,
-  // so producers waited until the follower was removed from the ISR for lagging.
+  // Without new records no other report follows. If this one were dropped, producers would wait
+  // until the follower is removed from the ISR for lagging.
   test("a follower reports records that become durable while it attaches again", async () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });

@@ -56,6 +56,7 @@ describe("a transactional batch", () => {
     expect(await partition.write({ sequence: 1 })).toBe(1);
   });
 
+  // If a new producer's second batch were stored, the retry of its first would be out of order.
   test("a batch that was refused before it was read is not overtaken", async () => {
     const partition = await TransactionalPartition.start([1, 2], { "min.insync.replicas": "2" });
     const { cluster } = partition;

@@ -63,6 +63,8 @@ test("repairing the only replica keeps the intact batches and allows new writes"
   expect(await values()).toEqual(["a", "c", "d"]);
 });
 
+// Without the journal, the repair drops a corrupt last batch and can only warn. The loss is a
+// known limit.
 test("does not claim that nothing was lost if the log's end is unknown", async () => {
   const node = cluster.node(1);
   await runInProcess(["produce", "t"], { bootstrap: cluster.bootstrap, stdin: "last\n" });

@@ -116,6 +116,7 @@ describe("a quorum of controllers", () => {
     expect(world.nodes.every((node) => node.failure === null)).toBe(true);
   });
 
+  // A controller that waited for the other write would keep its broker sessions meanwhile.
   test("stops a controller on a disk error even while another write hangs (I26)", async () => {
     const world = await World.started({ config: { snapshotIntervalEntries: 10 } });
     const broker = await liveBroker(world, 1);

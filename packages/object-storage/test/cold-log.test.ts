@@ -84,7 +84,6 @@ test.each(["local", "remote"])(
 );
 
 describe("a retry with another CRC", () => {
-  // The simulator found this with seed 771200407.
   test("is compared with a copy that only the object store has", async () => {
     const topic = await TieredTopic.create([1]);
     const { cluster, ref, store } = topic;

@@ -280,6 +280,8 @@ test("a corrupt manifest that tiering has found marks only its own backup", asyn
   expect(backups.map(({ problems }) => problems.length)).toEqual([1, 0]);
 });
 
+// Tiering can verify the object's records and delete the local ones. If the reconciler took them
+// for lost, no backup would be complete.
 test("an object that has lost only the end of its manifest marks only its own backup", async () => {
   const { topic, objects, add, nameAt, settle, loss, backUp } = await startTiered();
   for (let i = 0; i < 3; i++) await add(1).then(backUp);

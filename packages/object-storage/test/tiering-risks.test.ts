@@ -126,6 +126,7 @@ test("a timestamp in the future does not keep records on the disk", async () => 
   expect(await topic.readAll()).toEqual(["k=future", "k=present"]);
 });
 
+// Each upload moves the leader's local start, perhaps before the replica has begun to copy from it.
 test("a slow replica catches up although every upload frees local records", async () => {
   const topic = await TieredTopic.create([1, 2]);
   const { cluster, ref } = topic;

@@ -399,6 +399,7 @@ describe("a compacted topic (I96)", () => {
     expect(await cluster.at(2).read(ref)).toHaveLength(2);
   });
 
+  // Otherwise a manifest could end between a key's removed value and its successor.
   test("is copied as far as an earlier leader has compacted it", async () => {
     const { cluster, ref, time, store, write, restart, log, pointer, copy } = await startCompacted([
       1, 2,

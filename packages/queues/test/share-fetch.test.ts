@@ -139,7 +139,7 @@ test("a dead letter waits for its topic, survives a failover and keeps its heade
   }
 });
 
-// Simulator seed 1646114184: the letters were stored out of order, which the next leader refused.
+// The next leader would refuse letters that were stored out of order.
 test("dead letters stay in order if compaction has removed one of their jobs", async () => {
   const { cluster, ref, member } = await start(deadLetters);
   const failed = await cluster.topic("failed", { configs: optIn });

@@ -70,9 +70,9 @@ test("a shutdown updates a small index without a large read or emptying its file
   expect(calls).toEqual(["open to read", "read 4096 bytes", "open to write"]);
 });
 
-// Seed 263825224: after a checkpoint had failed, the final checkpoint recorded outdated log states
-// as clean. A log whose recorded segment had grown was then reported as corrupt, and any other log
-// silently lost its new records.
+// After a failed checkpoint, the final one must not record outdated log states as clean. A log
+// whose recorded segment has grown would be reported as corrupt, and any other log would silently
+// lose its new records.
 test.each([0, 1])(
   "a shutdown is not clean if the running checkpoint fails (%i earlier records)",
   async (earlier) => {
@@ -118,8 +118,8 @@ test.each([true, false])("an offline tool keeps wasCleanShutdown = %s", async (w
   expect(directory.get(logId(0))?.logEnd).toBe(3);
 });
 
-// Seed 1649627199: a start after a clean shutdown removes no files. Segments that a power loss had
-// brought back therefore stayed on the disk, with the records that compaction had removed.
+// A start after a clean shutdown removes no files. Segments that a power loss brings back would
+// therefore stay on the disk, with the records that compaction has removed.
 test.each([
   ["the cleaner before a kill", (files: MemoryFiles) => files.kill()],
   ["recovery after a power loss", withoutUnsyncedChanges],

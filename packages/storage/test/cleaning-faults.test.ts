@@ -83,6 +83,8 @@ function haltAt(files: MemoryFiles, kind: string, name: string): Promise<void> {
   });
 }
 
+// Recovery deletes the cleaner's source segments because of a journal group, which must therefore
+// be durable first.
 test("a swap that recovery finds unsynced survives a power loss in recovery", async () => {
   for (let seed = 1; seed <= 30; seed++) {
     const { files, opened } = await dirtyLog();

@@ -165,7 +165,7 @@ describe("bit flips", () => {
     }
     const shorter = { at: lastOffsetDeltaAtByte + 3, bit: 2 };
 
-    test("never make a truncation remove too much (seed 3501)", async () => {
+    test("never make a truncation remove too much", async () => {
       for (const flip of [shorter, { ...shorter, bit: 64 }, { at: 7, bit: 64 }]) {
         const unindexed = await corrupted(flip, {
           [path.replace(/log$/, "index")]: new Uint8Array(),
@@ -322,8 +322,7 @@ describe("bit flips", () => {
     }
   });
 
-  // Seed 2480: no batch CRC covers the leader epoch, so the log accepted an epoch that never
-  // existed.
+  // No batch CRC covers the leader epoch, so the log could accept an epoch that never existed.
   test("in both the journal and the segment are detected at any byte (I13)", async () => {
     const files = memoryFiles();
     const opened = await openOn(files);

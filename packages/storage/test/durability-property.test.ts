@@ -2,12 +2,12 @@ import { expect, inject, test } from "vitest";
 import { CrashScenario } from "./durability-model.ts";
 
 const seeds = Array.from({ length: 30 * inject("runsFactor") }, (_, i) => inject("seed") + i);
-/** In seed 4128, a checkpoint's in-flight sync marked a concurrent truncation as durable. */
-const seedsOfFoundBugs = [4128];
+/** In these runs, a checkpoint's sync is in flight during a truncation that it does not cover. */
+const seedsOfRareRaces = [4128];
 
 test("after any crash, each log is a prefix that contains all durable records", async () => {
   const seen = new Set<string>();
-  for (const seed of [...seeds, ...seedsOfFoundBugs]) {
+  for (const seed of [...seeds, ...seedsOfRareRaces]) {
     const scenario = new CrashScenario(seed, {
       hasGaps: seed % 2 === 1,
       isCleaned: seed % 3 === 2,

@@ -86,6 +86,8 @@ describe("a directory whose disk is full", () => {
     expect((await readAll(log, { end: log.durableEnd })).length).toBeGreaterThan(30 * 40);
   });
 
+  // If the commit reported a failed disk instead of a full one, the broker would stop waiting for
+  // free space and stay fenced.
   test("stays exhausted when a group commit was waiting for journal space", async () => {
     const files = new MemoryFiles();
     await files.makeDirectory(directory);
@@ -428,6 +430,7 @@ describe("removed logs", () => {
     expect(segmentPaths(left)).toEqual([]);
   });
 
+  // Without the journal entry of the deletion, recovery would quarantine the log.
   test.each(["rename", "remove"])(
     "a checkpoint does not forget a deletion whose %s is slow",
     async (slowKind) => {
@@ -446,6 +449,7 @@ describe("removed logs", () => {
     },
   );
 
+  // If a crash interrupts the quarantine of a corrupt log, recovery must not take it for a stray.
   test.each(["deleted", "damaged"])(
     "a log stays %s if its removal and the recovery both crash",
     async (outcome) => {

@@ -17,7 +17,7 @@ import {
 } from "./world.ts";
 
 describe("a failing disk (I26)", () => {
-  // The simulator found that the directory stayed online, with the replica stuck between two roles.
+  // If the directory stayed online, the replica would be stuck between two roles.
   test.each(["truncate", "remove"] as const)("a failed %s during a truncation", async (failing) => {
     const files = memoryFiles();
     const world = await openOn(files);
@@ -33,8 +33,8 @@ describe("a failing disk (I26)", () => {
     expect(again.directory.get(logId(0))?.logEnd).toBe(3);
   });
 
-  // Seed 1565: for a truncation at a segment boundary, a concurrent checkpoint recorded the new end
-  // offset with the old segment size. The truncated records then reappeared after later appends.
+  // For a truncation at a segment boundary, a concurrent checkpoint must not record the new end
+  // offset with the old segment size. The truncated records would reappear after later appends.
   test.each(["fsync", "page-cache"] as const)(
     "a truncation that fails during a checkpoint is finished by recovery (%s)",
     async (durability) => {

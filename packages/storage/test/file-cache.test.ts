@@ -38,6 +38,7 @@ test("evicted files are reopened on use", async () => {
   expect(await contentOf(cache, "/b")).toBe("/b");
 });
 
+// The caller may rename the log's directory next.
 test("forgetting a file waits for a close that another call has begun", async () => {
   const cache = await openCache(2);
   const events: string[] = [];

@@ -107,6 +107,7 @@ test("a less compacted replica must clean before it supplies different batches",
   await repair(own, other);
 });
 
+// The only source may be a removed replica, which never compacts.
 test("adjacent batches that are recognizably the same need no cleaning", async () => {
   const distinct = "abcdefghijkl";
   const [own, other] = [await replicaWith(4000, distinct), await replicaWith(150, distinct)];

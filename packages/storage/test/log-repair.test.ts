@@ -99,6 +99,7 @@ describe("one bad byte", () => {
   });
 });
 
+// The second of two adjacent corrupt batches must not get the offset of the first.
 test.each([1, -1])("two bad bytes move no record and hide no loss (segment %i)", async (index) => {
   const { files, bases } = await written();
   const path = segment(bases.at(index) as number);
@@ -366,7 +367,7 @@ test("a preview of an already repaired log still reports the lost ranges", async
 });
 
 // No batch CRC covers the leader epoch, so a repair must not trust one without other evidence. A
-// corrupt, higher epoch would exceed the next leader's. Seed 2480 found the same bug in recovery.
+// corrupt, higher epoch would exceed the next leader's.
 describe("a corrupt leader epoch after the last checkpoint", () => {
   const epochAtByte = 12;
 

@@ -118,6 +118,8 @@ test("a snapshot at the log end does not point reads at the wrong segment", asyn
   expect([...paths]).toEqual(["5.log"]);
 });
 
+// A follower that restarts its log cannot wait for the deletions, because the leader's log start
+// would have advanced again by then.
 test("a snapshot is loaded while deleted segments are still being removed", async () => {
   const files = memoryFiles();
   const log = await createLog(await openOn(files), logId(0), { segmentBytesMax: valueBytes });

@@ -101,7 +101,7 @@ describe("unjournaled batches", () => {
     return files.kill();
   }
 
-  // Seed 6937: a replica waited forever for a corrupt epoch that the cluster never reached.
+  // A replica would wait forever for a corrupt epoch that the cluster never reaches.
   test("cannot start an epoch, because no CRC would reveal a corrupt one", async () => {
     const disk = await killedAfter([3, 3]);
     const corrupted = concatenated([disk.bytesOf(path), batchAt(2, { epoch: 3 + 64 })]);
@@ -144,8 +144,8 @@ describe("unjournaled batches", () => {
 });
 
 describe("a power loss", () => {
-  // The simulator found that the log was forgotten, and that its broker started an empty one while
-  // it still counted as in sync.
+  // If the log were forgotten, its broker would start an empty one while it still counts as in
+  // sync.
   test("with a corrupt journal or checkpoint does not hide a new log (I13)", async () => {
     for (let seed = 1; seed <= 20; seed++) {
       const files = memoryFiles();
@@ -196,7 +196,7 @@ describe("a power loss", () => {
 });
 
 describe("a missing journal file (F16)", () => {
-  // The simulator found that the log was forgotten, and that its broker carried on without it.
+  // If the log were forgotten, its broker would carry on without it.
   test.each([0, 1])("journal-%i", async (index) => {
     const files = memoryFiles();
     const world = await openOn(files);
@@ -211,7 +211,7 @@ describe("a missing journal file (F16)", () => {
     ]);
   });
 
-  // The simulator found that the file was recreated empty, so the next start noticed no loss.
+  // The file is recreated empty, which must not hide the loss from the next start.
   test("is still detected if the start that recreates it is killed", async () => {
     const files = memoryFiles();
     const world = await openOn(files);

@@ -144,6 +144,7 @@ test("a log created while its directory closes is there afterwards, or refused (
   expect(again.get(logId(0)) !== undefined).toBe(!isFailure(created));
 });
 
+// Two concurrent closes would record outdated log states as a clean shutdown.
 test("a second close waits for the first one (I25)", async () => {
   const files = memoryFiles();
   const opened = await openOn(files);
@@ -156,8 +157,8 @@ test("a second close waits for the first one (I25)", async () => {
   expect(again.directory.get(logId(0))?.logEnd).toBe(40);
 });
 
-// The simulator found this when a corrupt replica was replaced during a shutdown. The new log was
-// journaled after the final checkpoint, whose flag makes the next start skip the journal.
+// A corrupt replica can be replaced during a shutdown. The new log must not be journaled after the
+// final checkpoint, whose flag makes the next start skip the journal.
 test("a log created at any point of a shutdown is either kept or refused (I13)", async () => {
   const outcomes = new Set<string>();
   for (let k = 1; k <= 12; k++) {

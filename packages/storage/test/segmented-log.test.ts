@@ -129,6 +129,7 @@ describe.each([
   { durability: "page-cache", segmentBytesMax: 1 },
   { durability: "page-cache", segmentBytesMax: 3000 },
 ] as const)("with $durability and segments of $segmentBytesMax bytes", (settings) => {
+  // Without it, an eligible replica would seem to have diverged, and would restart at offset 0.
   test("a crash keeps the epoch of the last deleted record", async () => {
     const epochs = [1, 1, 2, 4, 4];
     for (const [last, lastEpoch] of epochs.entries()) {
@@ -246,6 +247,8 @@ describe("reading", () => {
 });
 
 describe("removing", () => {
+  // Otherwise the directory would be marked as cleanly closed, and the truncation would never be
+  // completed.
   test("closing a directory waits for a running truncation", async () => {
     const { world, log, files } = await opened({ segmentBytesMax: 1500 });
     appendMany(log, 30);

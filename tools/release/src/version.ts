@@ -3,7 +3,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readManifest, root } from "./checkout.ts";
 
-/** The version of this checkout, such as `1.0.0-rc.2`. */
+/** The version of this checkout, such as `1.2.0` or `1.2.0-rc.1`. */
 export const version = readManifest(join(root, "packages/cli")).version;
 
 /** Returns the new text of each file that does not have the version `wanted` yet, by its path. */

@@ -103,6 +103,8 @@ describe("after a refused append", () => {
     expect(results).toEqual([refused("busy"), done(0)]);
   });
 
+  // Otherwise a coordinator could acknowledge a repeated deletion of offsets before the first one
+  // has committed.
   test("a later read still waits for the earlier appends in flight", async () => {
     const fixture = new Fixture();
     const { log, results } = fixture;

@@ -115,7 +115,7 @@ describe("a client whose only bootstrap broker leaves", () => {
     return { all, cluster, brokers };
   }
 
-  // An admin client that waited for a backup hung after its bootstrap broker had been retired.
+  // An admin client that knows only its bootstrap broker would hang once that broker is retired.
   test.each([
     ["a change", (brokers: Brokers) => brokers.request(apis.deleteGroups, { groupsNames: [] })],
     ["a read", listGroups],

@@ -274,8 +274,8 @@ describe("delivery failures", () => {
     });
   });
 
-  // Found by simulation: the first lookup to time out removed the topic from the refresh, so the
-  // second one waited forever.
+  // If the first lookup to time out removed the topic from the refresh, the second one would wait
+  // forever.
   test("concurrent lookups with different timeouts both settle", async () => {
     await using w = await setUp({ topicTimeoutMs: 50 });
     const patient = w.client.producer({ topicTimeoutMs: 200 });
@@ -331,7 +331,7 @@ describe("delivery failures", () => {
     expect(await w.producer.send("t", { value: "y" })).toMatchObject({ offset: 1 });
   });
 
-  // Found by simulation: records sent after the first timeout never timed out.
+  // Records that are sent after the first timeout must time out too.
   test("a partition without a leader: each delivery times out", async () => {
     await using w = await setUp({ deliveryTimeoutMs: 100_000 });
     await w.producer.send("t", { value: "x" });

@@ -87,6 +87,7 @@ describe("an intact store", () => {
     expect(ended).toEqual(["it", "the store"]);
   });
 
+  // A node can compact its log up to the leader's snapshot while it writes its own.
   test("compaction does not remove a snapshot that is being verified", async () => {
     const disk = newDisk();
     await tenEntries(disk);
@@ -118,8 +119,8 @@ describe("an intact store", () => {
     expect(opened.recovered.hardState.term).toBe(3); // B11: truncation never lowers the term
   });
 
-  // Found by simulation: the slot was chosen by the store's generation, which was one ahead after
-  // the first failure. The second failure then destroyed the only valid slot, and the vote with it.
+  // The store's generation must not choose the slot, because it is one ahead after the first
+  // failure. The second failure would destroy the only valid slot, and the vote with it.
   test("keeps a valid slot when several starts fail while writing a slot", async () => {
     const disk = newDisk();
     await tenEntries(disk);
@@ -139,8 +140,8 @@ describe("an intact store", () => {
     expect(logOf(opened)).toBe(textOf(1, 10, 2));
   });
 
-  // Found by simulation: the log was compacted to a snapshot that was only in the page cache, and
-  // the next power loss destroyed the snapshot too.
+  // If the log were compacted to a snapshot that is only in the page cache, the next power loss
+  // would destroy the snapshot too.
   test("a snapshot whose writer was killed becomes durable before it is relied on", async () => {
     for (let seed = 1; seed <= 20; seed++) {
       const rng = new Prng(seed);

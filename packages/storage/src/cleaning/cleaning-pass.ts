@@ -146,8 +146,8 @@ export class CleaningPass<Segment extends PassSegment> {
       await writer.finish();
       if (!this.#log.online) return this.stop();
       // After an error, only recovery can tell whether the journal refers to the new file, which
-      // may then be the only copy of its records (simulator seed 1353). If the journal does not
-      // refer to it, recovery removes it.
+      // may then be the only copy of its records. If the journal does not refer to it, recovery
+      // removes it.
       mayBeInJournal = true;
       this.#removedBytes += sizeOf(group) - writer.state.sizeBytes;
       if (await this.#log.replace(group, writer.state)) return;

@@ -77,8 +77,8 @@ export async function scanJournal(
 
 /**
  * Makes the control entries of the last group durable. A killed process may have left them only in
- * the page cache, and recovery is about to delete files because of them (simulator seed 4359). The
- * entries are rewritten first, because a sync after a failed sync would find no dirty pages (I26).
+ * the page cache, and recovery is about to delete files because of them. The entries are rewritten
+ * first, because a sync after a failed sync would find no dirty pages (I26).
  * Rejects with FileError.
  */
 export async function syncLastGroup(files: Files, groups: JournalScan["groups"]): Promise<void> {

@@ -62,10 +62,7 @@ export const kafkaPython = pythonClient({
   canReauthenticate: true,
 });
 
-/**
- * This was the latest release from 2020 to 2025, so it is still common. It needs Python 3.11 or
- * older.
- */
+/** This old release is still common. It needs Python 3.11 or older. */
 export const legacyKafkaPython = pythonClient({
   name: "kafka-python-legacy",
   version: "2.0.2",

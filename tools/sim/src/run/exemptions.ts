@@ -56,7 +56,7 @@ export class Exemptions implements ConvergenceExemptions {
 
   /**
    * Returns true if the partition was lost with a disk, or was created on a node just as that node
-   * was retired (seed 14124).
+   * was retired.
    */
   isLost(state: PartitionState): boolean {
     const isRetired = (id: NodeId) => this.#nemesis.isRetired(id);

@@ -29,7 +29,7 @@ interface RunParts {
 /** Returns null if every broker is unfenced and in all of its ISRs, or else the reason. */
 export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync | null {
   const because = (text: string): NotInSync => ({ text, waitsForDisk: false });
-  // A controlled shutdown shrinks ISRs, which may make it unsafe to retire a node (seed 882).
+  // A controlled shutdown shrinks ISRs, which may make it unsafe to retire a node.
   const stopping = cluster.nodes().find(({ isStopping }) => isStopping);
   if (stopping !== undefined) return because(`node ${stopping.nodeId} has not stopped yet`);
   const { image, brokerIds, active } = cluster;
@@ -37,7 +37,7 @@ export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync
   const isExempt = (id: NodeId) => exemptions.isLockedOut(id) || nemesis.isRetired(id);
   const fenced = brokerIds.find((id) => !live.has(id) && !isExempt(id));
   if (fenced !== undefined) return because(`broker ${fenced} is fenced`);
-  // A broker that has lost its disk looks healthy until its previous session expires (seed 297).
+  // A broker that has lost its disk looks healthy until its previous session expires.
   const stale = brokersOf(image).find(
     (each) => isLive(each) && !live.has(each.brokerId) && exemptions.isLockedOut(each.brokerId),
   );
@@ -56,11 +56,11 @@ export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync
     const waitsForDisk = missing.every((id) => exemptions.waitsForDisk(state, id));
     return { text: `the ISR of ${name} lacks ${missing.join(" ")}`, waitsForDisk };
   }
-  // The uncommitted entries may fence brokers that the image still shows as live (seed 13266).
-  // This reason comes last, or constant ISR changes would hide an overloaded disk (seed 87000881).
+  // The uncommitted entries may fence brokers that the image still shows as live.
+  // This reason comes last, or constant ISR changes would hide an overloaded disk.
   const core = active?.controller?.raft.core;
   if (core !== undefined && core.log.last.index > core.commit) {
-    // On slow disks, the workloads can keep an entry uncommitted at all times (seed 1649627040).
+    // On slow disks, the workloads can keep an entry uncommitted at all times.
     const waitsForDisk = isAdvancing(core, cluster.world.nowMs);
     return { text: `controller ${active?.nodeId} has uncommitted entries`, waitsForDisk };
   }

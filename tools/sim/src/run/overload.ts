@@ -3,8 +3,8 @@ import type { SimCluster } from "../cluster/sim-cluster.ts";
 
 /**
  * Detects a disk that stays behind because of the load. Producers wait only for the disks of the
- * ISR. When they saturate those, a replica with an equally slow disk cannot catch up (seeds 3294,
- * 5354), and a coordinator's commits outlast its members' timeouts (seed 19718).
+ * ISR. When they saturate those, a replica with an equally slow disk cannot catch up, and a
+ * coordinator's commits outlast its members' timeouts.
  *
  * Call the returned function after each event with whether a disk is behind. It returns true
  * exactly once, when a disk has been behind for half of `msMax`. The caller then reduces the load,

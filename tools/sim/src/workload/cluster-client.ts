@@ -120,8 +120,7 @@ export class ClusterClient {
 
   /**
    * Like `locate`, but never returns an earlier leader epoch than before, as in the SDK (KIP-320).
-   * A deposed leader may lack records and batches that were acknowledged since (seeds 230 and
-   * 3705).
+   * A deposed leader may lack records and batches that were acknowledged since.
    */
   locateMonotonic(name: PartitionName): Location | null {
     const location = this.locate(name);
@@ -139,7 +138,7 @@ export class ClusterClient {
    * Returns true if a later leader epoch has been committed. `locateMonotonic` cannot detect every
    * such case, because responses carry no epoch. If a re-elected leader responds to a request from
    * its earlier epoch, the client still takes the leader between those two epochs for the newest
-   * one (seed 4815).
+   * one.
    */
   isReplaced({ topicId, partition, leaderEpoch }: Location): boolean {
     const state = partitionOf(this.cluster.image, { topicId, partition });

@@ -52,6 +52,7 @@ test("a run survives the death of the controller and of a target", options, asyn
   expect(small.leaderCounts).toEqual(evenLeaders);
 });
 
+// A run that reused the empty plan of its predecessor would never end.
 test("a run that starts just as another one ends also ends", options, async () => {
   const small = await BalancedCluster.withBrokers(3);
   await small.setBalancing(true);

@@ -43,7 +43,7 @@ test.each([0, 37, 74, 111])("five slow voters need only one term (after %i ms)",
   expect(cluster.term).toBe(term + 1);
 });
 
-// Seed 3991680302: every candidate gave up just before the winning vote arrived.
+// With a fixed wait, every candidate would give up just before the winning vote arrives.
 test.each([0, 37, 74, 111])(
   "five voters elect a leader although a sync outlasts the first wait for votes (after %i ms)",
   async (ms) => {

@@ -252,6 +252,8 @@ test("the query with an empty group id, which a redrive of 1.0.0-rc.2 sends, is 
     expect(await admin.listHandledJobs(query)).toEqual({ letterOffsets: [] });
   }));
 
+// A starting broker does not know the queue yet. If it told a redrive that no job was handled, a
+// retried job would run twice.
 test("a broker without current metadata does not claim that no job was handled", () =>
   withQueue({ shape: { combined: false } }, async (fixture) => {
     const { cluster, process, admin, queue, add, work, leader } = fixture;

@@ -317,7 +317,7 @@ test(
 );
 
 test(
-  "a member whose session expired while its join was committing rejoins (seed 2333)",
+  "a member whose session expired while its join was committing rejoins",
   withCluster(1, async (fixture) => {
     await fixture.committed();
     const { cluster } = fixture.small;

@@ -16,7 +16,7 @@ export class HighWatermarks implements ReplicaRule {
       const text = `${model.name} on ${nodeId}: the high watermark went from`;
       throw new InvariantViolation("I15", `${text} ${before.highWatermark} to ${highWatermark}`);
     }
-    // The disk may have failed during a truncation. Such a replica serves no requests (seed 14490).
+    // The disk may have failed during a truncation. Such a replica serves no requests.
     const isOutOfService = now.role === "offline" && !now.online;
     if (highWatermark > now.logEnd && !now.isBusy && !isOutOfService) {
       const text = `${model.name} on ${nodeId}: high watermark ${highWatermark}`;

@@ -45,7 +45,7 @@ async function checkReplica(replica: ReplicaView): Promise<string | null> {
   const recordSets = await readRecordSets(log, range);
   if (recordSets === null || replica.isBusy) return null;
   if (log.cleanedEnd !== cleanedEnd) return checkReplica(replica);
-  // A pass removes batches before it raises the cleaned end (seed 3547).
+  // A pass removes batches before it raises the cleaned end.
   const intactFrom = log.config.compaction === null ? logStart : Infinity;
   return findIndexMismatch({ aborted, open, intactFrom }, resolveTransactions(recordSets));
 }

@@ -78,7 +78,7 @@ export class ClassicMember extends GroupMember {
   }
 
   protected override async sendHeartbeat(): Promise<void> {
-    // The group leader must notice new partitions and rejoin (seeds 507, 621).
+    // The group leader must notice new partitions and rejoin.
     const isOutOfDate =
       this.#assignedCount !== null && this.#assignedCount !== this.#partitionCount;
     if (isOutOfDate) return this.loseMembership({ error: "REBALANCE_IN_PROGRESS", message: "" });

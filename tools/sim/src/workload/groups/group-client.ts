@@ -16,7 +16,7 @@ import { callerNamed, callMs, type ClusterClient, type PartitionName } from "../
 const requestMs = 300;
 /**
  * Joining needs a longer timeout, as in real clients. The group may wait a whole session for other
- * members, and its disk may be slow (seed 888).
+ * members, and its disk may be slow.
  */
 const joinMs = 3_000;
 

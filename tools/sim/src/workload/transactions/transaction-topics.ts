@@ -67,7 +67,7 @@ function topicsFor(shape: Shape) {
   });
   const short = topic(shortTopic, 1, { "retention.bytes": "300", "segment.ms": "100" });
   // The SDK's copier stops if its output is refused, as it would be by a leader whose clock has
-  // jumped (seed 88000097).
+  // jumped.
   const outputConfigs = shape.copier === "sdk" ? anyTimestampConfigs : {};
   return [
     topic(inputTopic, inputPartitions.length, {}),
