@@ -1,5 +1,5 @@
 import { nodeNames } from "./faults/victims.ts";
-import type { LiveView } from "./live-view.ts";
+import type { LiveView } from "./support/live-view.ts";
 import { runUnderLoad } from "./load-run.ts";
 import type { Kill, Nemesis } from "./nemesis.ts";
 import type { ChaosOptions } from "./options.ts";

@@ -5,20 +5,20 @@ import { Client } from "@sordini/client";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { Chance } from "@sordini/toolkit/chance";
 import type { Verdict } from "@sordini/toolkit/history";
-import { ClusterLoad } from "./cluster-load.ts";
-import { ClusterView } from "./cluster-view.ts";
-import { createWorkloadUser, type Credentials } from "./credentials.ts";
-import { generators } from "./generators/catalogue.ts";
-import type { OpenGenerator } from "./generators/generator.ts";
-import { type HistoryFile, checkHistoryFile, openHistory } from "./history-file.ts";
-import { closeOnInterrupt } from "./interruption.ts";
-import type { LiveView } from "./live-view.ts";
+import { ClusterLoad } from "./load/cluster-load.ts";
+import { ClusterView } from "./cluster/cluster-view.ts";
+import { createWorkloadUser, type Credentials } from "./cluster/credentials.ts";
+import { generators } from "./load/generators/catalogue.ts";
+import type { OpenGenerator } from "./load/generators/generator.ts";
+import { type HistoryFile, checkHistoryFile, openHistory } from "./load/history-file.ts";
+import { closeOnInterrupt } from "./support/interruption.ts";
+import type { LiveView } from "./support/live-view.ts";
 import { Nemesis } from "./nemesis.ts";
 import type { CommonOptions } from "./options.ts";
-import { readEverything, TailReader } from "./reader.ts";
-import { rotations } from "./rotations.ts";
-import { RunClock } from "./run-clock.ts";
-import { errorMessageOf } from "./waiting.ts";
+import { readEverything, TailReader } from "./load/reader.ts";
+import { rotations } from "./cluster/rotations.ts";
+import { RunClock } from "./support/run-clock.ts";
+import { errorMessageOf } from "./support/errors.ts";
 
 /** Defines the faults to inject into a cluster under load, and the report to build. */
 export interface Scenario<Report> {

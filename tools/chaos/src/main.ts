@@ -2,18 +2,21 @@
 
 import { UsageError } from "@sordini/toolkit/flags";
 import { runChaos } from "./chaos-run.ts";
-import { describeGroupsReport } from "./groups/groups-report.ts";
-import { runGroups } from "./groups/groups-run.ts";
-import { LiveView } from "./live-view.ts";
+import { describeGroupsReport } from "./workloads/groups/groups-report.ts";
+import { runGroups } from "./workloads/groups/groups-run.ts";
+import { LiveView } from "./support/live-view.ts";
 import { type ChaosCommand, help, parseChaosCommand } from "./options.ts";
-import { describeQueuesReport, runQueues } from "./queues/queues-run.ts";
+import { describeQueuesReport, runQueues } from "./workloads/queues/queues-run.ts";
 import { describeReport } from "./report.ts";
 import { describeScaleReport, runScale } from "./scale/scale-run.ts";
 import { describeSecurityReport, runSecurity } from "./security/security-run.ts";
-import { describeStreamsReport, runStreams } from "./streams/streams-run.ts";
-import { describeTimedReport } from "./timed/timed-report.ts";
-import { runTimed } from "./timed/timed-run.ts";
-import { describeTransactionsReport, runTransactions } from "./transactions/transactions-run.ts";
+import { describeStreamsReport, runStreams } from "./workloads/streams/streams-run.ts";
+import { describeTimedReport } from "./runner/report.ts";
+import { runTimed } from "./runner/run.ts";
+import {
+  describeTransactionsReport,
+  runTransactions,
+} from "./workloads/transactions/transactions-run.ts";
 import { describeUpgradeReport, runUpgrade } from "./upgrade/upgrade-run.ts";
 
 process.exitCode = await main(process.argv.slice(2));

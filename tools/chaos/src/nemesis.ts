@@ -2,13 +2,13 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { PartitionDescription } from "@sordini/client";
 import type { Cluster, NodeProcess } from "@sordini/testing";
 import type { Chance } from "@sordini/toolkit/chance";
-import type { ClusterLoad } from "./cluster-load.ts";
-import type { ClusterView } from "./cluster-view.ts";
+import type { ClusterLoad } from "./load/cluster-load.ts";
+import type { ClusterView } from "./cluster/cluster-view.ts";
 import { affectedBy, nodeNames } from "./faults/victims.ts";
-import type { HistoryFile } from "./history-file.ts";
+import type { HistoryFile } from "./load/history-file.ts";
 import type { Target } from "./options.ts";
-import type { Recovery } from "./recovery.ts";
-import type { RunClock } from "./run-clock.ts";
+import type { Recovery } from "./load/recovery.ts";
+import type { RunClock } from "./support/run-clock.ts";
 
 export interface NemesisParts {
   readonly cluster: Cluster;

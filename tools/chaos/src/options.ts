@@ -7,8 +7,8 @@ import {
   wholeNumber,
 } from "@sordini/toolkit/flags";
 import { faultKinds, faultNames } from "./faults/catalogue.ts";
-import { type GeneratorName, generatorNames, generators } from "./generators/catalogue.ts";
-import { type MemberClient, memberClients } from "./groups/members/catalogue.ts";
+import { type GeneratorName, generatorNames, generators } from "./load/generators/catalogue.ts";
+import { type MemberClient, memberClients } from "./workloads/groups/members/catalogue.ts";
 
 export const targets = ["leader", "follower", "controller", "random", "all"] as const;
 /** Selects the node to kill. `all` kills every node at the same time. */

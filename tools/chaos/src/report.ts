@@ -1,5 +1,5 @@
 import type { Verdict } from "@sordini/toolkit/history";
-import { percentile } from "./metrics.ts";
+import { percentile } from "./support/metrics.ts";
 import type { LoadOutcome } from "./load-run.ts";
 import type { Kill } from "./nemesis.ts";
 import type { ChaosOptions } from "./options.ts";
@@ -8,7 +8,7 @@ import {
   describeRun,
   violationsOfEnd,
   violationsOfHistory,
-} from "./report-text.ts";
+} from "./runner/report-text.ts";
 
 export interface ChaosReport extends CommonReport {
   readonly target: ChaosOptions["target"];

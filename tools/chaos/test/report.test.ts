@@ -1,6 +1,6 @@
 import { checkHistory } from "@sordini/toolkit/history";
 import { expect, test } from "vitest";
-import { percentile } from "../src/metrics.ts";
+import { percentile } from "../src/support/metrics.ts";
 import type { Kill } from "../src/nemesis.ts";
 import { type ChaosOutcome, describeReport, reportOf } from "../src/report.ts";
 

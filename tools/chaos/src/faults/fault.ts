@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { PartitionDescription } from "@sordini/client";
 import type { Cluster, NodeProcess } from "@sordini/testing";
 import type { Chance } from "@sordini/toolkit/chance";
-import type { ClusterView } from "../cluster-view.ts";
+import type { ClusterView } from "../cluster/cluster-view.ts";
 import type { LoopDisk } from "../disks/loop-disk.ts";
 import type { SystemFaults } from "../disks/system-faults.ts";
 import type { Network } from "../network/network.ts";

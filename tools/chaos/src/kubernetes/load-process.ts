@@ -4,14 +4,14 @@
 import { createInterface } from "node:readline";
 import { Client } from "@sordini/client";
 import type { Verdict } from "@sordini/toolkit/history";
-import { ClusterLoad } from "../cluster-load.ts";
-import { ClusterView } from "../cluster-view.ts";
-import type { Credentials } from "../credentials.ts";
-import { openSordini } from "../generators/sordini.ts";
-import { checkHistoryFile, HistoryFile } from "../history-file.ts";
-import { readEverything, TailReader } from "../reader.ts";
-import type { Delivery } from "../recovery.ts";
-import { RunClock } from "../run-clock.ts";
+import { ClusterLoad } from "../load/cluster-load.ts";
+import { ClusterView } from "../cluster/cluster-view.ts";
+import type { Credentials } from "../cluster/credentials.ts";
+import { openSordini } from "../load/generators/sordini.ts";
+import { checkHistoryFile, HistoryFile } from "../load/history-file.ts";
+import { readEverything, TailReader } from "../load/reader.ts";
+import type { Delivery } from "../load/recovery.ts";
+import { RunClock } from "../support/run-clock.ts";
 
 export interface LoadSettings {
   readonly bootstrap: string;

@@ -1,4 +1,4 @@
-import { element, niceStep, tenth } from "../page/svg.ts";
+import { element, niceStep, tenth } from "../runner/page/svg.ts";
 import type { Series, Verdict } from "./verdict.ts";
 
 const cell = { width: 400, height: 160 };

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { Client } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
 import { startSeaweedForCommand } from "@sordini/toolkit/seaweedfs";
-import { InstanceProcess } from "../streams/instance-process.ts";
+import { InstanceProcess } from "../cluster/instance-process.ts";
 import type { Access } from "./application/context.ts";
 import { installProject } from "./install.ts";
 import { Operator } from "./operator.ts";

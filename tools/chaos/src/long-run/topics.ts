@@ -1,5 +1,5 @@
 import { json, type NewTopic, string } from "@sordini/client";
-import { deadTopic, jobsTopic } from "../queues/jobs.ts";
+import { deadTopic, jobsTopic } from "../workloads/queues/jobs.ts";
 
 /** The records of each key are numbered from 0, so a reader knows which one must come next. */
 export interface Numbered {

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Client } from "@sordini/client";
 import { startCluster } from "@sordini/testing";
 import type { Seaweed } from "@sordini/toolkit/seaweedfs";
-import { percentile } from "../metrics.ts";
+import { percentile } from "../support/metrics.ts";
 import { log } from "./programs.ts";
 import { settings } from "./source.ts";
 

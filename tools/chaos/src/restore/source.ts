@@ -4,7 +4,7 @@ import { type Admin, Client } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import type { Seaweed } from "@sordini/toolkit/seaweedfs";
 import { untilWithRetries } from "@sordini/toolkit/until";
-import { errorMessageOf } from "../waiting.ts";
+import { errorMessageOf } from "../support/errors.ts";
 import { group, groupTopics, Load, tieredTopic, topics, waitMsMax } from "./load.ts";
 import { log, sordini } from "./programs.ts";
 import { compactedTopic, type History } from "./verdict.ts";

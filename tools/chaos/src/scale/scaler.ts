@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin, MoveWaitOptions, PartitionMove, TopicDescription } from "@sordini/client";
 import { untilWithRetries } from "@sordini/toolkit/until";
-import type { Group } from "../groups/group.ts";
-import type { LiveView } from "../live-view.ts";
+import type { Group } from "../workloads/groups/group.ts";
+import type { LiveView } from "../support/live-view.ts";
 import type { RunContext } from "../load-run.ts";
-import type { Workload } from "../timed/workload.ts";
+import type { Workload } from "../runner/workload.ts";
 import { isPartlyCopied } from "./ballast.ts";
 import { type BrokerPortion, checkDisk, checkEven } from "./checks.ts";
 

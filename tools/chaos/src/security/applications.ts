@@ -1,10 +1,10 @@
 import { Client, type ClientOptions } from "@sordini/client";
 import type { PasswordLogin } from "@sordini/testing";
-import type { Credentials } from "../credentials.ts";
-import type { Generator, GeneratorOptions } from "../generators/generator.ts";
-import { openKafkaJs } from "../generators/kafkajs.ts";
-import { openSordini } from "../generators/sordini.ts";
-import { Group, type GroupOptions } from "../groups/group.ts";
+import type { Credentials } from "../cluster/credentials.ts";
+import type { Generator, GeneratorOptions } from "../load/generators/generator.ts";
+import { openKafkaJs } from "../load/generators/kafkajs.ts";
+import { openSordini } from "../load/generators/sordini.ts";
+import { Group, type GroupOptions } from "../workloads/groups/group.ts";
 import { RestartableGenerator } from "./restartable-generator.ts";
 
 /**

@@ -5,7 +5,7 @@ import { randomBytes } from "node:crypto";
 import type { ConnectionDescription } from "@sordini/client";
 import type { Cluster, PasswordLogin } from "@sordini/testing";
 import { untilWithRetries } from "@sordini/toolkit/until";
-import type { Credentials } from "../credentials.ts";
+import type { Credentials } from "../cluster/credentials.ts";
 import type { Applications } from "./applications.ts";
 import type { Operator, Settings } from "./operator.ts";
 import { acceptsCertificate, acceptsClient, presents } from "./probes.ts";

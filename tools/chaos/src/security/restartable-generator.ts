@@ -1,4 +1,4 @@
-import type { GeneratedRecord, Generator, OnDelivery } from "../generators/generator.ts";
+import type { GeneratedRecord, Generator, OnDelivery } from "../load/generators/generator.ts";
 
 /** A producer that can be replaced as an application would be, by a graceful restart. */
 export class RestartableGenerator implements Generator {

@@ -3,7 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { kafkaVersion } from "@sordini/toolkit/java";
 import { checkSystemFaults } from "../disks/system-faults.ts";
-import { errorMessageOf } from "../waiting.ts";
+import { errorMessageOf } from "../support/errors.ts";
 import { measure } from "./measure.ts";
 import { products } from "./products.ts";
 import { saveResult } from "./results.ts";

@@ -1,6 +1,6 @@
 import type { NewTopic } from "@sordini/client";
 import { untilWithRetries } from "@sordini/toolkit/until";
-import type { LiveView } from "../live-view.ts";
+import type { LiveView } from "../support/live-view.ts";
 import type { RunContext } from "../load-run.ts";
 import type { UpgradeOptions } from "../options.ts";
 import type { OldVersion } from "./old-version.ts";

@@ -1,7 +1,7 @@
 import type { avro } from "@sordini/client/avro";
 import { UsageError } from "@sordini/toolkit/flags";
 import { installCommit, type InstalledCommit } from "@sordini/toolkit/install-commit";
-import { loadFrom, type Sdk } from "../sdk.ts";
+import { loadFrom, type Sdk } from "../cluster/sdk.ts";
 
 /** An earlier commit and its SDK, because clients are upgraded after the brokers. */
 export interface OldVersion extends InstalledCommit {

@@ -1,9 +1,16 @@
 import type { Client, Queue } from "@sordini/client";
 import { Chance } from "@sordini/toolkit/chance";
-import { JobLoad } from "../queues/job-load.ts";
-import { type ChaosJob, deadTopic, group, type JobEvent, jobsTopic, work } from "../queues/jobs.ts";
-import { drain, readIds } from "../queues/queues-run.ts";
-import { checkJobs, type QueueVerdict } from "../queues/verdict.ts";
+import { JobLoad } from "../workloads/queues/job-load.ts";
+import {
+  type ChaosJob,
+  deadTopic,
+  group,
+  type JobEvent,
+  jobsTopic,
+  work,
+} from "../workloads/queues/jobs.ts";
+import { drain, readIds } from "../workloads/queues/queues-run.ts";
+import { checkJobs, type QueueVerdict } from "../workloads/queues/verdict.ts";
 import { type UpgradeContext, replicated } from "./context.ts";
 
 const jobsPerSecond = 20;

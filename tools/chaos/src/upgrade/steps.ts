@@ -5,8 +5,8 @@
 import { SordiniError } from "@sordini/client";
 import type { NodeProcess } from "@sordini/testing";
 import { repository, serverProgramIn } from "@sordini/toolkit/install-commit";
-import type { Group } from "../groups/group.ts";
-import type { TransactionsWorkload } from "../transactions/workload.ts";
+import type { Group } from "../workloads/groups/group.ts";
+import type { TransactionsWorkload } from "../workloads/transactions/workload.ts";
 import type { Backup, BucketWorkload } from "./bucket-workload.ts";
 import { replicated, type UpgradeContext } from "./context.ts";
 import type { NewFeatures } from "./new-features.ts";

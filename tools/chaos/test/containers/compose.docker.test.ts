@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Client } from "@sordini/client";
 import { beforeAll, describe, expect, test } from "vitest";
-import { ClusterView } from "../../src/cluster-view.ts";
+import { ClusterView } from "../../src/cluster/cluster-view.ts";
 import { ComposeProject } from "./compose-project.ts";
 import { buildImage, docker, hasEngineFor, imageName, inspect, root } from "./engine.ts";
 import { underCheckedLoad } from "./checked-load.ts";

@@ -1,7 +1,7 @@
 import type { Cluster } from "@sordini/testing";
 import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
-import type { ClusterView } from "../../src/cluster-view.ts";
+import type { ClusterView } from "../../src/cluster/cluster-view.ts";
 import { faultKinds } from "../../src/faults/catalogue.ts";
 import type { FaultContext } from "../../src/faults/fault.ts";
 import { affectedBy, pickVictim } from "../../src/faults/victims.ts";

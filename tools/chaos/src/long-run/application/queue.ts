@@ -1,8 +1,8 @@
 import { randomInt } from "node:crypto";
 import { untilWithRetries } from "@sordini/toolkit/until";
-import { JobLoad } from "../../queues/job-load.ts";
-import { deadTopic, group, type JobEvent, jobsTopic, work } from "../../queues/jobs.ts";
-import { checkJobs } from "../../queues/verdict.ts";
+import { JobLoad } from "../../workloads/queues/job-load.ts";
+import { deadTopic, group, type JobEvent, jobsTopic, work } from "../../workloads/queues/jobs.ts";
+import { checkJobs } from "../../workloads/queues/verdict.ts";
 import { type Context, resultMsMax } from "./context.ts";
 
 const idsPerRound = 1_000;

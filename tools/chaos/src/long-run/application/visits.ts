@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { type Admin, Client } from "@sordini/client";
 import { commit } from "../../restore/load.ts";
-import { deadTopic } from "../../queues/jobs.ts";
+import { deadTopic } from "../../workloads/queues/jobs.ts";
 import { numbered, visits } from "../topics.ts";
 import { type Context, resultMsMax } from "./context.ts";
 import { Sequences } from "./sequences.ts";

@@ -1,0 +1,38 @@
+import { rmSync } from "node:fs";
+import { dirname } from "node:path";
+import { expect } from "vitest";
+import { type ChaosOptions, LiveView, runChaos } from "../../src/index.ts";
+
+const silent = new LiveView({ write: () => undefined });
+
+type Case = Pick<ChaosOptions, "client" | "target">;
+
+/** Kills the target once under load, and checks that every record is stored exactly once. */
+export async function expectNoLossAfterKill({ client, target }: Case): Promise<void> {
+  const report = await runChaos(
+    {
+      client,
+      kills: 1,
+      target,
+      recordsPerSecond: 500,
+      seed: 1,
+      durability: "fsync",
+      historyPath: null,
+    },
+    silent,
+  );
+  expect(report).toMatchObject({
+    violations: [],
+    lost: 0,
+    reordered: 0,
+    duplicated: 0,
+    failed: 0,
+    kills: 1,
+    target,
+  });
+  expect(report.acknowledged).toBe(report.sent);
+  expect(report.read).toBe(report.sent);
+  expect(report.sent).toBeGreaterThan(100);
+  expect(report.failoverP99Ms).toBeGreaterThan(0);
+  rmSync(dirname(report.historyPath), { recursive: true });
+}
