@@ -25,6 +25,7 @@ jobs:
           - newest-node
           - simulator
           - planted-bugs
+          - all-faults
           - chaos
           - upgrade
           - long-run
@@ -50,10 +51,10 @@ jobs:
           conda create --yes --prefix "$RUNNER_TEMP/weed" --override-channels -c conda-forge seaweedfs
           echo "$RUNNER_TEMP/weed/bin" >> "$GITHUB_PATH"
       # kafka-python 2.0.2 cannot be imported in Python 3.12.
-      - if: matrix.part == 'clients' || matrix.part == 'chaos'
+      - if: matrix.part == 'clients' || matrix.part == 'chaos' || matrix.part == 'all-faults'
         uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with: { python-version: "3.11" }
-      - if: matrix.part == 'chaos'
+      - if: matrix.part == 'chaos' || matrix.part == 'all-faults'
         run: pip install confluent-kafka==2.16.2
       # The page about S3 sinks gets rclone from conda-forge.
       - if: matrix.part == 'clients'
@@ -61,7 +62,11 @@ jobs:
           conda create --yes --prefix "$RUNNER_TEMP/mamba" --override-channels -c conda-forge micromamba
           sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
       - run: npm ci
-      - run: npm run test:nightly -- ${{ matrix.part }}
+      - if: matrix.part != 'all-faults'
+        run: npm run test:nightly -- ${{ matrix.part }}
+      # Without root, there are no loop devices, and so no full disks or power losses.
+      - if: matrix.part == 'all-faults'
+        run: sudo env "PATH=$PATH" npm run test:nightly -- all-faults
       - if: always() && matrix.part == 'long-run'
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:

@@ -141,7 +141,7 @@ export function importsAreAcyclic(repository: Repository): string[] {
 /** Returns the imports between the subdirectories of each package's `src`. */
 function directoryGraph({ packages }: Repository): Graph {
   const edges = new Map<string, string[]>();
-  for (const user of packages.filter(({ id }) => !rules.directoryCyclesAllowed.includes(id))) {
+  for (const user of packages) {
     for (const use of usesOf(user).filter(isRelative)) {
       const from = subdirectoryOf(use.file.path);
       const to = subdirectoryOf(resolveRelative(use.file, use.specifier));

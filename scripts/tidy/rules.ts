@@ -360,9 +360,6 @@ export const pureDirectories: readonly string[] = [
   "tools/toolkit/src/history/",
 ];
 
-/** The packages in which the subdirectories of `src` may import each other. */
-export const directoryCyclesAllowed: readonly string[] = ["chaos"];
-
 /**
  * The layers of each package's `src`, from the top down. A directory may import only from
  * directories in lower layers.
@@ -412,6 +409,15 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
     ["operators"],
     ["contracts"],
     ["types"],
+  ],
+  chaos: [
+    ["attacks", "demo", "kubernetes", "scale", "security", "table", "upgrade"],
+    ["long-run"],
+    ["restore", "workloads"],
+    ["runner"],
+    ["faults", "load"],
+    ["cluster", "network"],
+    ["disks", "support"],
   ],
 };
 

@@ -3,6 +3,7 @@
 
 import { runSteps, type Step } from "./steps.ts";
 
+const confluent = "python3 -c 'import confluent_kafka'";
 const docker = "docker info";
 const java = "javac -version && mvn --version";
 
@@ -35,17 +36,24 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npm run task test:mutation" },
     { command: "npm run task sim:mutants" },
   ],
-  chaos: [
+  // The disk faults need root, which the workflow gives to this part.
+  "all-faults": [
     { command: "npm run chaos -- --minutes 30 --faults all" },
     { command: "npm run chaos -- --minutes 10 --faults all --no-direct-io" },
+    { command: "npm run chaos -- --workload groups --minutes 10 --faults all", needs: confluent },
+    { command: "npm run chaos -- --workload queues --minutes 10 --faults all" },
+    { command: "npm run chaos -- --workload streams --minutes 10 --faults all" },
+    { command: "npm run chaos -- --workload export --minutes 10 --faults all" },
+  ],
+  chaos: [
     { command: "npm run chaos -- --minutes 10 --secure" },
-    { command: "npm run chaos -- --workload groups", needs: "python3 -c 'import confluent_kafka'" },
+    { command: "npm run chaos -- --workload groups --minutes 10", needs: confluent },
     { command: "npm run chaos -- --workload transactions --minutes 10" },
-    { command: "npm run chaos -- --workload scale" },
+    { command: "npm run chaos -- --workload queues" },
     { command: "npm run chaos -- --workload streams" },
-    { command: "npm run task chaos:queues" },
+    { command: "npm run chaos -- --workload scale" },
+    { command: "npm run chaos -- --workload security" },
     { command: "npm run task chaos:restore", needs: `weed version && ${java}` },
-    { command: "npm run task chaos:security" },
     { command: "npm run chaos:attacks" },
   ],
   upgrade: [{ command: "npm run chaos -- --upgrade-from last-release --rate 200" }],

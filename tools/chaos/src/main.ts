@@ -1,23 +1,13 @@
-// The entry point of `npm run chaos`. See options.ts for the command line.
+// The entry point of `npm run chaos`. See command-line.ts for its options.
 
 import { UsageError } from "@sordini/toolkit/flags";
-import { runChaos } from "./chaos-run.ts";
-import { describeGroupsReport } from "./workloads/groups/groups-report.ts";
-import { runGroups } from "./workloads/groups/groups-run.ts";
-import { LiveView } from "./support/live-view.ts";
-import { type ChaosCommand, help, parseChaosCommand } from "./options.ts";
-import { describeQueuesReport, runQueues } from "./workloads/queues/queues-run.ts";
-import { describeReport } from "./report.ts";
-import { describeScaleReport, runScale } from "./scale/scale-run.ts";
+import { type ChaosCommand, help, parseChaosCommand } from "./command-line.ts";
+import { runChaos } from "./runner/chaos.ts";
+import { describeReport } from "./runner/report.ts";
+import { runScale } from "./scale/scale-run.ts";
 import { describeSecurityReport, runSecurity } from "./security/security-run.ts";
-import { describeStreamsReport, runStreams } from "./workloads/streams/streams-run.ts";
-import { describeTimedReport } from "./runner/report.ts";
-import { runTimed } from "./runner/run.ts";
-import {
-  describeTransactionsReport,
-  runTransactions,
-} from "./workloads/transactions/transactions-run.ts";
-import { describeUpgradeReport, runUpgrade } from "./upgrade/upgrade-run.ts";
+import { LiveView } from "./support/live-view.ts";
+import { runUpgrade } from "./upgrade/upgrade-run.ts";
 
 process.exitCode = await main(process.argv.slice(2));
 
@@ -40,26 +30,16 @@ async function main(args: readonly string[]): Promise<number> {
   }
 }
 
-async function run({ mode, options }: ChaosCommand, view: LiveView) {
-  switch (mode) {
-    case "kills":
-      return described(await runChaos(options, view), describeReport);
-    case "timed":
-      return described(await runTimed(options, view), describeTimedReport);
-    case "groups":
-      return described(await runGroups(options, view), describeGroupsReport);
-    case "transactions":
-      return described(await runTransactions(options, view), describeTransactionsReport);
-    case "streams":
-      return described(await runStreams(options, view), describeStreamsReport);
-    case "queues":
-      return described(await runQueues(options, view), describeQueuesReport);
+async function run(command: ChaosCommand, view: LiveView) {
+  switch (command.mode) {
+    case "faults":
+      return described(await runChaos(command.options, view, command.workload), describeReport);
     case "scale":
-      return described(await runScale(options, view), describeScaleReport);
-    case "security":
-      return described(await runSecurity(options, view), describeSecurityReport);
+      return described(await runScale(command.options, view), describeReport);
     case "upgrade":
-      return described(await runUpgrade(options, view), describeUpgradeReport);
+      return described(await runUpgrade(command.options, view), describeReport);
+    case "security":
+      return described(await runSecurity(command.options, view), describeSecurityReport);
   }
 }
 

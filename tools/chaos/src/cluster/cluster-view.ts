@@ -1,4 +1,4 @@
-import type { Admin, PartitionDescription } from "@sordini/client";
+import type { Admin, NewTopic, PartitionDescription } from "@sordini/client";
 import { untilWithRetries } from "@sordini/toolkit/until";
 
 /** Queries the state of the cluster and of one topic, to choose victims and to await recovery. */
@@ -40,6 +40,25 @@ export class ClusterView {
       return partitions.every(isInSync);
     });
   }
+
+  /** Works like `untilInSync`, but for all topics, including the internal ones. */
+  async untilAllInSync(maxMs: number): Promise<void> {
+    await this.untilInSync(maxMs);
+    let behind: string[] = [];
+    const what = () => `every replica is in sync, unlike those of ${behind.join(", ")}`;
+    await untilWithRetries({ what, maxMs, pollMs: 100 }, async () => {
+      const names = (await this.#admin.listTopics()).map(({ name }) => name);
+      const topics = await this.#admin.describeTopics(names);
+      behind = topics.flatMap(({ name, partitions }) => (partitions.every(isInSync) ? [] : name));
+      return behind.length === 0;
+    });
+  }
+}
+
+/** Defines a topic that stays writable while one of three nodes is down. */
+export function replicated(name: string, partitions = 1, config = {}): NewTopic {
+  const all = { "min.insync.replicas": "2", ...config };
+  return { name, partitions, replicationFactor: 3, config: all };
 }
 
 function isInSync({ leader, isr, replicas }: PartitionDescription): boolean {

@@ -7,17 +7,18 @@ export interface InstanceProcessOptions {
   /** The instance's client id, by which it is found among the members of its group. */
   readonly name: string;
   readonly program: URL;
+  readonly args?: readonly string[];
   readonly bootstrap: string;
   readonly stateDir: string;
   /** The file that receives stdout and stderr. */
   readonly logFile: string;
-  readonly environment: Readonly<Record<string, string>>;
+  readonly environment?: Readonly<Record<string, string>>;
 }
 
 const logTailMax = 2_000;
 const stopMsMax = 60_000;
 
-/** A streams instance or a queue's worker in its own process, which the constructor spawns. */
+/** An application, such as a Streams instance, in its own process, which the constructor spawns. */
 export class InstanceProcess implements AsyncDisposable {
   readonly name: string;
   readonly stateDir: string;
@@ -26,21 +27,15 @@ export class InstanceProcess implements AsyncDisposable {
   readonly #exited: Promise<unknown>;
   #state: "running" | "stopping" | "killed" = "running";
 
-  constructor({
-    name,
-    program,
-    bootstrap,
-    stateDir,
-    logFile,
-    environment,
-  }: InstanceProcessOptions) {
+  constructor(options: InstanceProcessOptions) {
+    const { name, program, args = [], bootstrap, stateDir, logFile, environment } = options;
     this.name = name;
     this.stateDir = stateDir;
     this.#logFile = logFile;
     mkdirSync(dirname(logFile), { recursive: true });
     const log = openSync(logFile, "a");
     const settings = { SORDINI_BOOTSTRAP: bootstrap, INSTANCE: name, STATE_DIR: stateDir };
-    const child = fork(program, {
+    const child = fork(program, args, {
       execArgv: ["--import", new URL("./exit-with-parent.ts", import.meta.url).href],
       env: { ...process.env, ...settings, ...environment },
       stdio: ["ignore", log, log, "ipc"],

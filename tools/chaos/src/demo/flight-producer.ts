@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { HistoryEvent } from "@sordini/toolkit/history";
-import type { Flight } from "./flights.ts";
 import type { Generator } from "../load/generators/generator.ts";
 import { Recovery } from "../load/recovery.ts";
 import type { RunClock } from "../support/run-clock.ts";
+import type { Flight } from "./flights.ts";
 
 /** The header with the flight's index, which distinguishes a duplicate from an identical flight. */
 export const indexHeader = "flight";

@@ -1,10 +1,10 @@
 import type { Client } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
-import { flightsTopic } from "./flights.ts";
-import { Group } from "../workloads/groups/group.ts";
-import { type GroupVerdict, checkGroup } from "../workloads/groups/checkers.ts";
-import { findCoordinator } from "../workloads/groups/offsets-log.ts";
 import { type LiveView, progressBar } from "../support/live-view.ts";
+import { type GroupVerdict, checkGroup } from "../workloads/groups/checkers.ts";
+import { Group } from "../workloads/groups/group.ts";
+import { findCoordinator } from "../workloads/groups/offsets-log.ts";
+import { flightsTopic } from "./flights.ts";
 
 export interface DemoGroupReport extends GroupVerdict {
   /** The time from killing a consumer until another consumer owns its partition. */

@@ -1,9 +1,9 @@
 // The entry point of `npm run demo`.
 
+import { rowsOfVerdict } from "../workloads/groups/checkers.ts";
 import { runDemoCommand } from "./command.ts";
 import { type DemoReport, runDemo } from "./run.ts";
 import type { DemoTransactionsReport } from "./transactions.ts";
-import { rowsOfVerdict } from "../workloads/groups/groups-report.ts";
 
 const help = `Produces 20,000 flights to a three-node cluster, half with the Sordini SDK and
 half with kafkajs, and kills a partition leader during each half. Then checks every record, and

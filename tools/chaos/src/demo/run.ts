@@ -5,19 +5,19 @@ import { type Cluster, createCluster } from "@sordini/testing";
 import { checkHistory, type HistoryEvent, unknownRecord } from "@sordini/toolkit/history";
 import { untilWithRetries } from "@sordini/toolkit/until";
 import { ClusterView } from "../cluster/cluster-view.ts";
-import { type DemoGroupReport, runGroupDemo } from "./group.ts";
-import { DemoScreen } from "./screen.ts";
-import { bundleServer } from "./server.ts";
-import { type DemoTransactionsReport, runTransactionsDemo } from "./transactions.ts";
 import { nodeNames } from "../faults/victims.ts";
-import type { Metrics } from "../support/metrics.ts";
-import { FlightProducer, indexHeader, type Portion } from "./flight-producer.ts";
-import { type Flight, flightsTopic, isFlight, loadFlights } from "./flights.ts";
 import { openKafkaJs } from "../load/generators/kafkajs.ts";
 import { openSordini } from "../load/generators/sordini.ts";
 import { closeOnInterrupt } from "../support/interruption.ts";
 import type { LiveView } from "../support/live-view.ts";
+import type { Metrics } from "../support/metrics.ts";
 import { RunClock } from "../support/run-clock.ts";
+import { FlightProducer, indexHeader, type Portion } from "./flight-producer.ts";
+import { type Flight, flightsTopic, isFlight, loadFlights } from "./flights.ts";
+import { type DemoGroupReport, runGroupDemo } from "./group.ts";
+import { DemoScreen } from "./screen.ts";
+import { bundleServer } from "./server.ts";
+import { type DemoTransactionsReport, runTransactionsDemo } from "./transactions.ts";
 
 export interface DemoReport extends Metrics {
   readonly flights: number;

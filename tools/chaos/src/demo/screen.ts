@@ -1,8 +1,8 @@
 import type { PartitionDescription } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
 import type { ClusterView } from "../cluster/cluster-view.ts";
-import type { FlightProducer } from "./flight-producer.ts";
 import { type LiveView, progressBar } from "../support/live-view.ts";
+import type { FlightProducer } from "./flight-producer.ts";
 
 export interface DemoScreenParts {
   readonly cluster: Cluster;

@@ -2,14 +2,14 @@ import { join } from "node:path";
 import { Client } from "@sordini/client";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { ClusterView } from "../cluster/cluster-view.ts";
-import { type Flight, flightsTopic, loadFlights } from "./flights.ts";
+import { InstanceProcess } from "../cluster/instance-process.ts";
 import { closeOnInterrupt } from "../support/interruption.ts";
 import { type LiveView, progressBar } from "../support/live-view.ts";
-import { AppView, partitionName, streamsSettings } from "../workloads/app-view.ts";
+import { AppView, partitionName, shortSessions } from "../workloads/app-view.ts";
 import { type Comparison, compare, type Result } from "../workloads/comparison.ts";
-import { delaysOf, delaysTopic, type HourlyDelays, windowName } from "./delays.ts";
-import { InstanceProcess } from "../cluster/instance-process.ts";
 import { PacedProducer } from "../workloads/streams/paced-producer.ts";
+import { delaysOf, delaysTopic, type HourlyDelays, windowName } from "./delays.ts";
+import { type Flight, flightsTopic, loadFlights } from "./flights.ts";
 
 export interface StreamsDemoReport {
   /** The number of flights. */
@@ -50,7 +50,7 @@ export async function runStreamsDemo(view: LiveView): Promise<StreamsDemoReport>
   const flights = loadFlights();
   // The stack closes the instances first, because their state is in the cluster's directory.
   await using stack = new AsyncDisposableStack();
-  const cluster = stack.use(await createCluster({ brokers, settings: streamsSettings }));
+  const cluster = stack.use(await createCluster({ brokers, settings: shortSessions }));
   using _interruption = closeOnInterrupt({ close: () => stack.disposeAsync() });
   await Promise.all(cluster.nodes.map((node) => node.start()));
   const client = new Client({ bootstrap: cluster.bootstrap, clientId: "demo" });

@@ -4,9 +4,9 @@ import { fileURLToPath } from "node:url";
 import type { Client, Isolation } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
 import { untilWithRetries } from "@sordini/toolkit/until";
-import { Totals } from "./totals.ts";
-import { type Flight, milesTopic } from "./flights.ts";
 import type { LiveView } from "../support/live-view.ts";
+import { type Flight, milesTopic } from "./flights.ts";
+import { Totals } from "./totals.ts";
 
 export interface DemoTransactionsReport {
   /** The totals of the committed output. */

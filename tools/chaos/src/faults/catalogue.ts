@@ -1,4 +1,5 @@
 import { damage } from "./damage.ts";
+import { hungDisk, slowDisk, wrongClock } from "./degraded-node.ts";
 import type { FaultKind } from "./fault.ts";
 import { fullDisk } from "./full-disk.ts";
 import { kill } from "./kill.ts";
@@ -12,10 +13,9 @@ import { powerLoss } from "./power-loss.ts";
 import { reset } from "./reset.ts";
 import { restartStorm } from "./restart-storm.ts";
 import { rollingRestart } from "./rolling-restart.ts";
-import { hungDisk, slowDisk, wrongClock } from "./degraded-node.ts";
 import { slow } from "./slow.ts";
 
-/** Every fault, in the order in which --help lists them. */
+/** Every fault of the cluster, in the order in which --help lists them. */
 export const faultKinds: readonly FaultKind[] = [
   kill,
   killAll,
@@ -37,11 +37,9 @@ export const faultKinds: readonly FaultKind[] = [
   wrongClock,
 ];
 
-export const faultNames: readonly string[] = faultKinds.map(({ name }) => name);
-
 /** Returns the fault with this name. Throws if there is none; option parsing rules that out. */
-export function faultKind(name: string): FaultKind {
-  const found = faultKinds.find((kind) => kind.name === name);
+export function faultKind(name: string, own: readonly FaultKind[] = []): FaultKind {
+  const found = [...faultKinds, ...own].find((kind) => kind.name === name);
   if (found === undefined) throw new Error(`Unknown fault "${name}"`);
   return found;
 }

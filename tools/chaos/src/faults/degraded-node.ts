@@ -4,6 +4,8 @@ import type { SystemFault } from "../disks/system-faults.ts";
 import { type FaultKind, FaultMissed, waitForEffect } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";
 
+const clockErrorDays = 30;
+
 export const hungDisk = degradedNode({
   name: "hung-disk",
   description: "block every write and sync of one node",
@@ -23,10 +25,16 @@ export const wrongClock = degradedNode({
   name: "wrong-clock",
   description: "set the wall clock of one node 30 days ahead or behind",
   draw(chance) {
-    const days = chance.pick([30, -30]);
+    const days = chance.pick([clockErrorDays, -clockErrorDays]);
     return { text: `add ${days} days to the clock`, clockOffsetSeconds: days * 86_400 };
   },
 });
+
+/** Corrects a recent timestamp, which a node may have taken under `wrong-clock`. */
+export function withoutClockError(timeMs: number): number {
+  const errorMs = clockErrorDays * 86_400_000;
+  return timeMs - Math.round((timeMs - Date.now()) / errorMs) * errorMs;
+}
 
 interface DegradedNodeOptions extends Pick<FaultKind, "name" | "description"> {
   readonly draw: (chance: Chance) => SystemFault & { readonly text: string };

@@ -10,9 +10,10 @@ import type { Network } from "../network/network.ts";
 /**
  * What a fault acts on, which decides what it may overlap with. A `node` fault may overlap with a
  * fault on another node. Both it and a `cluster` fault may overlap with `links` faults. An
- * `exclusive` fault overlaps with nothing, because it destroys one of the copies.
+ * `exclusive` fault overlaps with nothing, because it destroys one of the copies. A `client` fault
+ * acts on a workload's processes, and may overlap with `node`, `cluster` and `links` faults.
  */
-export type FaultScope = "node" | "cluster" | "links" | "exclusive";
+export type FaultScope = "node" | "cluster" | "links" | "exclusive" | "client";
 
 /**
  * What a fault requires:
@@ -59,6 +60,8 @@ export interface PreparedFault {
   readonly nodeIds: readonly number[];
   /** The partitions that may be unavailable for a while. */
   readonly affected: readonly number[];
+  /** Whether the fault lasts until the affected partitions accept writes. Default: false. */
+  readonly awaitsFailover?: boolean;
   /** Runs just before `inject`, and does not count towards the recovery time. */
   setUp?(): Promise<void>;
   inject(): Promise<void>;

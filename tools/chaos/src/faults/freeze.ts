@@ -1,35 +1,37 @@
 import { readFile } from "node:fs/promises";
-import type { NodeProcess } from "@sordini/testing";
 import { FaultMissed } from "./fault.ts";
-import { nodeNames } from "./victims.ts";
+
+interface Pausable {
+  readonly pid: number | undefined;
+  signal(signal: "SIGSTOP" | "SIGCONT"): void;
+}
 
 /** Pauses processes with SIGSTOP, and checks their state to prove that they were paused. */
 export class Freeze {
-  readonly #nodes: readonly NodeProcess[];
+  readonly #processes: readonly Pausable[];
 
-  constructor(nodes: readonly NodeProcess[]) {
-    this.#nodes = nodes;
+  constructor(processes: readonly Pausable[]) {
+    this.#processes = processes;
   }
 
   begin(): void {
-    for (const node of this.#nodes) node.signal("SIGSTOP");
+    for (const each of this.#processes) each.signal("SIGSTOP");
   }
 
   /** Resumes the processes and returns the evidence. Throws FaultMissed if one was not paused. */
   async end(): Promise<string> {
-    const states = await Promise.all(this.#nodes.map(stateOf));
-    for (const node of this.#nodes) node.signal("SIGCONT");
+    const states = await Promise.all(this.#processes.map(stateOf));
+    for (const each of this.#processes) each.signal("SIGCONT");
     if (states.some((state) => state !== "T")) {
-      const subject = nodeNames(this.#nodes.map(({ nodeId }) => nodeId));
-      throw new FaultMissed(`${subject} did not pause: process state ${states.join(", ")}`);
+      throw new FaultMissed(`a process did not pause: process state ${states.join(", ")}`);
     }
     return `process state ${states.join(", ")} until SIGCONT`;
   }
 }
 
 /** Returns the one-letter process state that `ps` shows; T means stopped. Linux only. */
-async function stateOf(node: NodeProcess): Promise<string> {
-  if (node.pid === undefined) return "ended";
-  const text = await readFile(`/proc/${node.pid}/stat`, "latin1");
+async function stateOf({ pid }: Pausable): Promise<string> {
+  if (pid === undefined) return "ended";
+  const text = await readFile(`/proc/${pid}/stat`, "latin1");
   return text.slice(text.lastIndexOf(")") + 2)[0] ?? "";
 }

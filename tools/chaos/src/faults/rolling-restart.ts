@@ -17,7 +17,7 @@ export const rollingRestart: FaultKind = {
       for (const node of cluster.nodes) {
         codes.push(await node.stop());
         await startNode(node);
-        await view.untilInSync(inSyncMsMax);
+        await view.untilAllInSync(inSyncMsMax);
       }
     };
     return {

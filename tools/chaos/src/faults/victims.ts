@@ -2,7 +2,8 @@ import type { PartitionDescription } from "@sordini/client";
 import type { Chance } from "@sordini/toolkit/chance";
 import type { FaultContext } from "./fault.ts";
 
-const roles = ["leader", "follower", "controller", "random"] as const;
+export const roles = ["leader", "follower", "controller", "random"] as const;
+type Role = (typeof roles)[number];
 
 export interface Victim {
   readonly nodeId: number;
@@ -10,9 +11,12 @@ export interface Victim {
   readonly chosenAs: string;
 }
 
-/** Picks a random role, and then a node in that role that no other fault targets. */
-export function pickVictim(context: FaultContext, chance: Chance): Victim {
-  const role = chance.pick(roles);
+/** Picks a node that no other fault targets, in the given role or else in a random one. */
+export function pickVictim(
+  context: FaultContext,
+  chance: Chance,
+  role: Role = chance.pick(roles),
+): Victim {
   const { leader, isr } = chance.pick(context.partitions);
   const candidates = {
     leader: leader === null ? [] : [leader],

@@ -4,9 +4,9 @@
 import { createInterface } from "node:readline";
 import { Client } from "@sordini/client";
 import type { Verdict } from "@sordini/toolkit/history";
-import { ClusterLoad } from "../load/cluster-load.ts";
 import { ClusterView } from "../cluster/cluster-view.ts";
 import type { Credentials } from "../cluster/credentials.ts";
+import { ClusterLoad } from "../load/cluster-load.ts";
 import { openSordini } from "../load/generators/sordini.ts";
 import { checkHistoryFile, HistoryFile } from "../load/history-file.ts";
 import { readEverything, TailReader } from "../load/reader.ts";

@@ -1,7 +1,7 @@
 // `npm run task chaos:kubernetes`
 import { parseArgs } from "node:util";
-import { closeOnInterrupt } from "../support/interruption.ts";
 import { errorMessageOf } from "../support/errors.ts";
+import { closeOnInterrupt } from "../support/interruption.ts";
 import { checkRendering, checkWithApiServer } from "./chart-checks.ts";
 import { run } from "./command.ts";
 import { Namespace } from "./namespace.ts";

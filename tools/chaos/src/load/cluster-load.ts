@@ -1,8 +1,9 @@
+import { randomBytes } from "node:crypto";
 import type { Credentials } from "../cluster/credentials.ts";
+import type { RunClock } from "../support/run-clock.ts";
 import type { Generator, OpenGenerator } from "./generators/generator.ts";
 import type { HistoryFile } from "./history-file.ts";
 import { type Delivery, Recovery } from "./recovery.ts";
-import type { RunClock } from "../support/run-clock.ts";
 
 export interface LoadOptions {
   /** Creates a producer of the client library under test. */
@@ -37,6 +38,8 @@ export class ClusterLoad implements AsyncDisposable {
   #isBlocked = false;
   #sent = 0;
   #acknowledged = 0;
+  #acknowledgedLarge = 0;
+  #paddingBytes = 0;
   #failed = 0;
   #lastFailure = "";
 
@@ -59,6 +62,11 @@ export class ClusterLoad implements AsyncDisposable {
 
   get acknowledged(): number {
     return this.#acknowledged;
+  }
+
+  /** The number of acknowledged records that `padNext` made large. */
+  get acknowledgedLarge(): number {
+    return this.#acknowledgedLarge;
   }
 
   /** The number of records that the producers failed to deliver. */
@@ -100,6 +108,11 @@ export class ClusterLoad implements AsyncDisposable {
     await Promise.all(this.#generators.map((generator) => generator.close()));
   }
 
+  /** Gives the next record a header of at least this size, even after compression. */
+  padNext(sizeBytes: number): void {
+    this.#paddingBytes = sizeBytes;
+  }
+
   /** Starts measuring how long `partitions` take to accept writes. Call it when a fault begins. */
   recoveryOf(partitions: Iterable<number>): Recovery {
     const recovery = new Recovery(partitions, this.#options.clock.now());
@@ -131,12 +144,16 @@ export class ClusterLoad implements AsyncDisposable {
     const index = name % this.#generators.length;
     const generator = this.#generators[index] as Generator;
     const partition = Math.floor(name / this.#generators.length) % partitions;
-    const record = { key: String(index), value: String(name), partition };
+    const isLarge = this.#paddingBytes > 0;
+    const padding = isLarge ? { headers: { pad: randomBytes(this.#paddingBytes).toBase64() } } : {};
+    const record = { key: String(index), value: String(name), partition, ...padding };
     const isAccepted = generator.enqueue(record, (error, { offset }) => {
-      if (error === null) this.#onAcknowledged({ name, partition, offset, sentAtMs });
-      else this.#onFailed(name, error.message);
+      if (error !== null) return this.#onFailed(name, error.message);
+      if (isLarge) this.#acknowledgedLarge++;
+      this.#onAcknowledged({ name, partition, offset, sentAtMs });
     });
     if (!isAccepted) return this.#block(generator);
+    this.#paddingBytes = 0;
     this.#sent++;
     history.write({ kind: "sent", atMs: sentAtMs, name, producer: index, once: true });
   }

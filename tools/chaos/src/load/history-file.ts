@@ -1,5 +1,6 @@
-import { closeSync, createReadStream, openSync, writeSync } from "node:fs";
+import { closeSync, createReadStream, createWriteStream, openSync, writeSync } from "node:fs";
 import { createInterface } from "node:readline";
+import { pipeline } from "node:stream/promises";
 import { UsageError } from "@sordini/toolkit/flags";
 import { type HistoryEvent, HistoryVerifier, type Verdict } from "@sordini/toolkit/history";
 
@@ -53,4 +54,10 @@ export async function checkHistoryFile(path: string): Promise<Verdict> {
     verifier.add(JSON.parse(line) as HistoryEvent);
   }
   return verifier.verdict();
+}
+
+/** Saves the history of a workload, with one value in each line. */
+export function saveJsonLines(path: string, values: readonly object[]): Promise<void> {
+  const lines = values.values().map((value) => `${JSON.stringify(value)}\n`);
+  return pipeline(lines, createWriteStream(path));
 }

@@ -3,8 +3,9 @@ import { Client, type ConsumedBatch, type ConsumedRecord, type Consumer } from "
 import { string } from "@sordini/client";
 import { type RecordName, unknownRecord } from "@sordini/toolkit/history";
 import type { Credentials } from "../cluster/credentials.ts";
-import type { HistoryFile } from "./history-file.ts";
+import { rotations } from "../cluster/rotations.ts";
 import type { RunClock } from "../support/run-clock.ts";
+import type { HistoryFile } from "./history-file.ts";
 
 export interface ReaderOptions {
   readonly name: string;
@@ -26,6 +27,13 @@ export async function readEverything(options: ReaderOptions): Promise<void> {
   const topic = { name: options.topic, value: string } as const;
   for await (const batch of consumer.batches([topic])) recordReads(batch, options);
   history.write({ kind: "readToEnd", atMs: clock.now(), reader });
+}
+
+/** Reads the whole topic three times, starting from different bootstrap brokers. */
+export async function readThroughEach(options: Omit<ReaderOptions, "name">): Promise<void> {
+  for (const [index, bootstrap] of rotations(options.bootstrap, 3).entries()) {
+    await readEverything({ ...options, bootstrap, name: `reader-${index + 1}` });
+  }
 }
 
 const pauseAfterErrorMs = 200;

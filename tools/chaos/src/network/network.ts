@@ -8,7 +8,7 @@ import {
   TcpProxy,
 } from "@sordini/testing/proxies";
 import type { Machine } from "../disks/machine.ts";
-import { socketOwner } from "./socket-owner.ts";
+import { childProcessIds, socketOwner } from "./socket-owner.ts";
 
 /** The pseudo node id of every process that is not a node: producers, readers and the nemesis. */
 export const clients = 0;
@@ -87,11 +87,14 @@ export class Network {
   async #routeOf(socket: Socket, nodeId: number): Promise<Route | null> {
     const { remotePort, localPort } = socket;
     if (remotePort === undefined || localPort === undefined) return null;
+    const children = await childProcessIds();
     const nodes = this.#cluster?.nodes ?? [];
     const nodeIds = new Map(nodes.map((node) => [node.pid, node.nodeId]));
     const processIds = [...nodeIds.keys()].filter((pid) => pid !== undefined);
     const ports = { localPort: remotePort, remotePort: localPort };
-    const owner = await socketOwner(ports, [...processIds, process.pid]);
+    // The processes of a workload come first, because they have far fewer files to search.
+    const clientIds = [...children.filter((pid) => !nodeIds.has(pid)), process.pid];
+    const owner = await socketOwner(ports, [...clientIds, ...processIds]);
     if (owner === undefined) return null;
     const source = nodeIds.get(owner) ?? clients;
     return {

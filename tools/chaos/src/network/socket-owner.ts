@@ -31,6 +31,12 @@ export async function socketOwner(
   return undefined;
 }
 
+/** Returns the processes that this process's main thread has spawned and not yet reaped. */
+export async function childProcessIds(): Promise<number[]> {
+  const text = await readFile(`/proc/self/task/${process.pid}/children`, "latin1");
+  return (text.match(/\d+/g) ?? []).map(Number);
+}
+
 /** Returns the inode of an established connection, given the text of /proc/net/tcp. */
 export function socketInode(table: string, ports: ConnectionPorts): string | undefined {
   const local = `:${hexPort(ports.localPort)}`;

@@ -1,5 +1,5 @@
-import { percentile } from "../support/metrics.ts";
 import type { Delivery } from "../load/recovery.ts";
+import { percentile } from "../support/metrics.ts";
 
 /** The statistics of the records that were acknowledged in one second. */
 export interface RateSecond {

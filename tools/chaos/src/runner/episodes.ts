@@ -1,24 +1,17 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Cluster } from "@sordini/testing";
 import { Chance } from "@sordini/toolkit/chance";
-import type { ClusterLoad } from "../load/cluster-load.ts";
 import type { ClusterView } from "../cluster/cluster-view.ts";
-import type { LoopDisk } from "../disks/loop-disk.ts";
-import type { SystemFaults } from "../disks/system-faults.ts";
 import { FaultMissed, type PreparedFault } from "../faults/fault.ts";
-import { nodeNames } from "../faults/victims.ts";
+import type { ClusterLoad } from "../load/cluster-load.ts";
 import type { HistoryFile } from "../load/history-file.ts";
-import type { Network } from "../network/network.ts";
 import type { Recovery } from "../load/recovery.ts";
 import type { RunClock } from "../support/run-clock.ts";
+import type { Environment } from "./environment.ts";
 import type { Episode, PlannedFault } from "./schedule.ts";
 
 export interface EpisodeParts {
-  readonly cluster: Cluster;
-  readonly network: Network;
-  readonly disks: ReadonlyMap<number, LoopDisk>;
-  readonly system: SystemFaults | null;
-  readonly view: ClusterView;
+  readonly environment: Environment;
+  readonly clusterView: ClusterView;
   readonly load: ClusterLoad;
   readonly history: HistoryFile;
   readonly clock: RunClock;
@@ -46,10 +39,13 @@ export interface EpisodeOutcome {
   readonly afterHealMs: number;
   /** The time from healing the last fault until all ISRs are full. */
   readonly rejoinMs: number;
+  /** The time from healing the last fault until the workload has shown new progress. */
+  readonly progressMs?: number;
 }
 
 /** This is below `replica.lag.time.max.ms`, so that an ISR shrink cannot pass as a recovery. */
 const recoveryMsMax = 8_000;
+const failoverMsMax = 30_000;
 const rejoinMsMax = 60_000;
 
 /** Runs episodes: injects the overlapping faults, heals them, and waits for full recovery. */
@@ -62,7 +58,7 @@ export class EpisodeRunner {
 
   /** Runs one episode. Throws if the cluster does not recover or a node exits unexpectedly. */
   async run(episode: Episode): Promise<EpisodeOutcome> {
-    const { load, view, clock } = this.#parts;
+    const { environment, load, clusterView, clock } = this.#parts;
     const preparedFaults = await this.#prepareAll(episode);
     const spans = await Promise.allSettled(
       episode.faults.map((fault, index) =>
@@ -74,8 +70,8 @@ export class EpisodeRunner {
     try {
       for (const span of spans) if (span.status === "rejected") throw span.reason;
       const afterHealMs = await this.#recovered(everywhere, "the faults were healed");
-      this.checkAlive();
-      await view.untilInSync(rejoinMsMax);
+      environment.checkAlive();
+      await clusterView.untilAllInSync(rejoinMsMax);
       return {
         label: labelOf(episode),
         faults: await Promise.all(
@@ -91,24 +87,16 @@ export class EpisodeRunner {
         rejoinMs: clock.now() - healedMs,
       };
     } catch (error) {
-      this.checkAlive(); // A crash is reported in preference to the timeout that it caused.
+      environment.checkAlive(); // A crash is reported in preference to the timeout that it caused.
       throw error;
     } finally {
       load.stopTracking(everywhere);
     }
   }
 
-  /** Throws if a node is not running. Call it only while no fault is active. */
-  checkAlive(): void {
-    const dead = this.#parts.cluster.nodes.filter((node) => !node.isRunning);
-    const [first] = dead;
-    if (first === undefined) return;
-    const subject = nodeNames(dead.map(({ nodeId }) => nodeId));
-    throw new Error(`Unexpected exit of ${subject}; see ${first.logFile}`);
-  }
-
   async #prepareAll({ faults }: Episode): Promise<PreparedFault[]> {
-    const { cluster, network, disks, system, view } = this.#parts;
+    const { environment, clusterView: view } = this.#parts;
+    const { cluster, network, disks, system } = environment;
     const partitions = await view.partitions();
     const controllerId = await view.activeController();
     let freeNodeIds = cluster.nodes.map(({ nodeId }) => nodeId);
@@ -140,7 +128,10 @@ export class EpisodeRunner {
     const fromMs = clock.now();
     const recovery = load.recoveryOf(prepared.affected);
     this.#note(prepared.text);
-    const injected = await settled(() => prepared.inject());
+    const injected = await settled(async () => {
+      await prepared.inject();
+      if (prepared.awaitsFailover) await this.#recovered(recovery, prepared.text, failoverMsMax);
+    });
     if (injected.error === null) await sleep(holdMs);
     const healed = await settled(() => prepared.heal());
     const toMs = clock.now();
@@ -158,12 +149,12 @@ export class EpisodeRunner {
     };
   }
 
-  async #recovered(recovery: Recovery, after: string): Promise<number> {
-    const ms = await recovery.within(recoveryMsMax);
+  async #recovered(recovery: Recovery, after: string, maxMs = recoveryMsMax): Promise<number> {
+    const ms = await recovery.within(maxMs);
     if (ms !== null) return ms;
     const { lastFailure } = this.#parts.load;
     throw new Error(
-      `Partitions ${recovery.waiting.join(",")} accepted no writes within ${recoveryMsMax} ms ` +
+      `Partitions ${recovery.waiting.join(",")} accepted no writes within ${maxMs} ms ` +
         `after: ${after}${lastFailure === "" ? "" : ` (${lastFailure})`}`,
     );
   }
@@ -171,6 +162,17 @@ export class EpisodeRunner {
   #note(what: string): void {
     this.#parts.history.write({ kind: "fault", atMs: this.#parts.clock.now(), what });
   }
+}
+
+/** Formats an episode for the log of a run. */
+export function describeEpisode(count: number, episode: EpisodeOutcome): string {
+  const ms = (value: number): string => `${Math.round(value)} ms`;
+  const healed = `writable after ${ms(episode.afterHealMs)}, in sync after ${ms(episode.rejoinMs)}`;
+  const lines = episode.faults.map(({ text, fromMs, toMs, recoveryMs, proof }) => {
+    const resumed = `writes resumed after ${ms(recoveryMs)}`;
+    return `        ${text} for ${ms(toMs - fromMs)}: ${resumed} (${proof})`;
+  });
+  return [`${String(count).padStart(4)}. healed: ${healed}`, ...lines].join("\n");
 }
 
 function labelOf({ faults }: Episode): string {

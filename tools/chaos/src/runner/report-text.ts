@@ -1,6 +1,5 @@
 import type { Verdict } from "@sordini/toolkit/history";
 import type { Metrics } from "../support/metrics.ts";
-import type { LoadOutcome } from "../load-run.ts";
 
 /** The fields that the reports of all runs share. */
 export interface LoadReport extends Omit<Metrics, "kills" | "failoverP50Ms" | "failoverP99Ms"> {
@@ -11,17 +10,20 @@ export interface LoadReport extends Omit<Metrics, "kills" | "failoverP50Ms" | "f
   readonly violations: readonly string[];
 }
 
-/** The report of a run that measures failovers. */
-export interface CommonReport extends LoadReport, Metrics {}
+/** The results of the plain load in a run that may have ended early. */
+export interface LoadOutcome {
+  readonly startMs: number;
+  readonly sent: number;
+  readonly failed: number;
+  readonly lastFailure: string;
+  /** The error that ended the faults early, or null. */
+  readonly abortError: string | null;
+  /** The error that prevented reading all records back, or null. */
+  readonly readError: string | null;
+}
 
-/**
- * Builds the report of a run that always keeps a majority of the nodes up. In such a run, a failed
- * send is a violation.
- */
-export function loadReportOf(
-  outcome: Omit<LoadOutcome, "durationMs" | "tailRestarts" | "historyPath">,
-  verdict: Verdict,
-): LoadReport {
+/** Builds the report of the plain load. Every outage is brief, so a failed send is a violation. */
+export function loadReportOf(outcome: LoadOutcome, verdict: Verdict): LoadReport {
   const { sent, failed, lastFailure, startMs } = outcome;
   const { acknowledged, read, lost, reordered, duplicated } = verdict;
   const violations = [...violationsOfEnd(outcome), ...violationsOfHistory(verdict)];
@@ -52,13 +54,7 @@ export function describeRun(report: LoadReport, rows: readonly Row[]): string {
 }
 
 /** Returns violations for a run that did not finish, because such a run proves nothing. */
-export function violationsOfEnd(outcome: {
-  /** The error that ended fault injection early, or null. */
-  readonly abortError: string | null;
-  /** The error that prevented reading all records back, or null. */
-  readonly readError: string | null;
-}): string[] {
-  const { abortError, readError } = outcome;
+function violationsOfEnd({ abortError, readError }: LoadOutcome): string[] {
   const violations: string[] = [];
   if (abortError !== null) violations.push(`the run ended early: ${abortError}`);
   if (readError !== null) {
@@ -67,11 +63,7 @@ export function violationsOfEnd(outcome: {
   return violations;
 }
 
-export function violationsOfHistory({
-  violations,
-  violationCount,
-  acknowledged,
-}: Verdict): string[] {
+function violationsOfHistory({ violations, violationCount, acknowledged }: Verdict): string[] {
   const texts = violations.map(({ checker, text }) => `${checker}: ${text}`);
   const more = violationCount - violations.length;
   if (more > 0) texts.push(`and ${more} more`);

@@ -1,36 +1,37 @@
 import type { Verdict } from "@sordini/toolkit/history";
-import { percentile } from "../support/metrics.ts";
-import type { LoadOutcome } from "../load-run.ts";
-import type { TimedOptions } from "../options.ts";
-import {
-  type CommonReport,
-  describeRun,
-  type Row,
-  violationsOfEnd,
-  violationsOfHistory,
-} from "./report-text.ts";
+import { type Metrics, percentile } from "../support/metrics.ts";
 import type { Convergence } from "./convergence.ts";
 import type { RateSecond } from "./delivery-rate.ts";
 import type { EpisodeOutcome, FaultSpan } from "./episodes.ts";
 import type { CalmChange, LeaderTerm } from "./leader-watch.ts";
+import type { RunOptions } from "./options.ts";
+import {
+  describeRun,
+  type LoadOutcome,
+  type LoadReport,
+  loadReportOf,
+  type Row,
+} from "./report-text.ts";
 import type { Skipped } from "./requirements.ts";
+import type { WorkloadVerdict } from "./workload.ts";
 
-/** The results of a timed run, which may have ended early. */
-export interface TimedOutcome extends LoadOutcome {
-  readonly options: TimedOptions;
+/** The results of a run, which may have ended early. */
+export interface RunOutcome extends LoadOutcome {
+  readonly options: RunOptions;
   readonly skipped: readonly Skipped[];
   readonly episodes: readonly EpisodeOutcome[];
-  /** The number of calm phases in which no record was acknowledged. */
-  readonly idlePhases: number;
+  readonly durationMs: number;
+  /** The number of times that the tail reader restarted after an error. */
+  readonly tailRestarts: number;
   readonly calmMs: number;
   readonly calmChanges: readonly CalmChange[];
   readonly leaders: ReadonlyMap<number, readonly LeaderTerm[]>;
   readonly controllers: readonly LeaderTerm[];
   readonly seconds: readonly RateSecond[];
-  /** The comparison of the replicas, or null if the run ended before it. */
+  /** The comparison of the replicas, or null if the run made none. */
   readonly convergence: Convergence | null;
-  /** The violations of the additional workload, if the run had one. */
-  readonly workloadViolations: readonly string[];
+  readonly verdicts: readonly WorkloadVerdict[];
+  readonly historyPath: string;
   readonly reportPath: string;
 }
 
@@ -45,15 +46,19 @@ export interface RecoveryMetrics {
   readonly sinceHealP99Ms: number | null;
 }
 
-export interface TimedReport extends CommonReport {
+export interface RunReport extends LoadReport, Metrics {
   readonly seed: number;
-  readonly minutes: number;
-  readonly durability: TimedOptions["durability"];
+  readonly durability: RunOptions["durability"];
+  readonly workloads: readonly WorkloadVerdict[];
   /** How often each fault happened. */
   readonly faults: Readonly<Record<string, number>>;
   readonly skipped: readonly Skipped[];
   readonly episodes: number;
   readonly recovery: Readonly<Record<string, RecoveryMetrics>>;
+  /** The longest time from a fault until the affected partitions accepted writes. */
+  readonly pauseMsMax: number | null;
+  /** The longest time from healing until the workload had shown new progress. */
+  readonly progressMsMax: number | null;
   /** The number of partition leader changes, for any reason. */
   readonly leaderChanges: number;
   readonly leaderChangesWhileCalm: number;
@@ -71,34 +76,31 @@ export interface TimedReport extends CommonReport {
 
 const killing = ["kill", "kill-all", "power-loss"];
 
-export function timedReportOf(outcome: TimedOutcome, verdict: Verdict): TimedReport {
+export function reportOf(outcome: RunOutcome, verdict: Verdict): RunReport {
   const { options, episodes, calmChanges, convergence } = outcome;
-  const { acknowledged, read, lost, reordered, duplicated } = verdict;
+  const load = loadReportOf(outcome, verdict);
   const happened = spansOf(episodes).filter((span) => span.happened);
   const recovery = recoveryMetrics(episodes);
+  const pauses = happened.map(({ recoveryMs }) => recoveryMs);
+  const waits = episodes.flatMap(({ progressMs }) => progressMs ?? []);
   return {
-    acknowledged,
-    read,
-    lost,
-    reordered,
-    duplicated,
-    startMs: outcome.startMs,
+    ...load,
+    workloads: outcome.verdicts,
     kills: happened.filter(({ kind }) => killing.includes(kind)).length,
     failoverP50Ms: recovery["kill"]?.sinceFaultP50Ms ?? null,
     failoverP99Ms: recovery["kill"]?.sinceFaultP99Ms ?? null,
     seed: options.seed,
-    minutes: options.minutes,
     durability: options.durability,
     faults: countBy(happened.map(({ kind }) => kind)),
     skipped: outcome.skipped,
     episodes: episodes.length,
     recovery,
+    pauseMsMax: percentile(pauses, 1),
+    progressMsMax: percentile(waits, 1),
     leaderChanges: [...outcome.leaders.values()].reduce((sum, { length }) => sum + length - 1, 0),
     leaderChangesWhileCalm: calmChanges.length,
     falseFailovers: falseFailovers(outcome).length,
     calmMs: Math.round(outcome.calmMs),
-    sent: outcome.sent,
-    failed: outcome.failed,
     tailRestarts: outcome.tailRestarts,
     comparedPartitions: convergence?.partitions ?? 0,
     comparedBytes: convergence?.bytes ?? 0,
@@ -106,9 +108,9 @@ export function timedReportOf(outcome: TimedOutcome, verdict: Verdict): TimedRep
     historyPath: outcome.historyPath,
     reportPath: outcome.reportPath,
     violations: [
+      ...load.violations,
       ...violationsOfRun(outcome),
-      ...violationsOfHistory(verdict),
-      ...outcome.workloadViolations,
+      ...outcome.verdicts.flatMap(({ violations }) => violations),
     ],
   };
 }
@@ -143,55 +145,52 @@ function recoveryMetrics(episodes: readonly EpisodeOutcome[]): Record<string, Re
   );
 }
 
-function falseFailovers({ calmChanges }: TimedOutcome): readonly CalmChange[] {
+function falseFailovers({ calmChanges }: RunOutcome): readonly CalmChange[] {
   return calmChanges.filter(({ isFailover }) => isFailover);
 }
 
 /** Returns the violations of the run itself, as opposed to those in its history. */
-function violationsOfRun(outcome: TimedOutcome): string[] {
-  const { options, episodes, abortError, convergence, idlePhases } = outcome;
-  const violations = violationsOfEnd(outcome);
-  if (outcome.failed > 0) {
-    const reason = `last error: ${outcome.lastFailure}`;
-    violations.push(`${outcome.failed} sends failed although every outage was brief; ${reason}`);
-  }
+function violationsOfRun(outcome: RunOutcome): string[] {
+  const { episodes, convergence } = outcome;
+  const violations: string[] = [];
   for (const { text, proof, happened } of spansOf(episodes)) {
     if (!happened) violations.push(`a fault had no effect: ${text}: ${proof}`);
   }
-  if (options.faults.length > 0 && episodes.length === 0 && abortError === null) {
-    violations.push("the run was too short for a single episode");
-  }
-  if (idlePhases > 0) violations.push(`no progress in ${idlePhases} fault-free phases`);
   violations.push(...(convergence?.differences ?? []).map((text) => `Convergence: ${text}`));
   // A leader change between episodes may be a delayed effect of a fault, so it counts as a
   // violation only in a run without any faults.
-  if (options.faults.length > 0) return violations;
+  if (episodes.length > 0) return violations;
   return [...violations, ...falseFailovers(outcome).map(({ what }) => `false failover: ${what}`)];
 }
 
 /** Formats the report for the terminal. */
-export function describeTimedReport(report: TimedReport): string {
-  return describeRun(report, rowsOfTimedReport(report));
+export function describeReport(report: RunReport): string {
+  const { comparedBytes, comparedPartitions } = report;
+  return describeRun(report, [
+    ...report.workloads.flatMap(({ rows }) => rows),
+    ...report.skipped.map(({ fault, reason }): Row => ["SKIPPED", `${fault}: ${reason}`]),
+    // A scenario with its own steps has no calm phases and no episodes.
+    ...(report.calmMs === 0 ? [] : rowsOfFaults(report)),
+    ["reader restarts", String(report.tailRestarts)],
+    ["replicas", `${comparedBytes} bytes equal, ${comparedPartitions} partitions`],
+    ["history", report.historyPath],
+    ["report", report.reportPath],
+  ]);
 }
 
-/** Returns the report rows that every timed run prints. */
-export function rowsOfTimedReport(report: TimedReport): readonly Row[] {
+function rowsOfFaults(report: RunReport): readonly Row[] {
+  const { leaderChanges, leaderChangesWhileCalm, pauseMsMax, progressMsMax } = report;
   const faults = Object.entries(report.faults).map(([name, count]) => `${count} ${name}`);
   const calm = `${report.falseFailovers} false failovers in ${Math.round(report.calmMs / 1000)} s`;
+  const slowest = `writes ${pauseMsMax} ms since fault, workload ${progressMsMax} ms since healing`;
   return [
     ["faults", faults.length === 0 ? "none" : faults.join(", ")],
-    ...report.skipped.map(({ fault, reason }): Row => ["SKIPPED", `${fault}: ${reason}`]),
-    [
-      "leader changes",
-      `${report.leaderChanges} (${report.leaderChangesWhileCalm} without a fault)`,
-    ],
+    ["leader changes", `${leaderChanges} (${leaderChangesWhileCalm} without a fault)`],
     ["without faults", calm],
-    ["replicas", `${report.comparedBytes} bytes equal, ${report.comparedPartitions} partitions`],
+    ["slowest", pauseMsMax === null ? "-" : slowest],
     ...Object.entries(report.recovery).map(
       ([label, metrics]): Row => ["recovery", describeRecovery(label, metrics)],
     ),
-    ["history", report.historyPath],
-    ["report", report.reportPath],
   ];
 }
 

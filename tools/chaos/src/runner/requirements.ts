@@ -24,12 +24,11 @@ export async function supportedFaults(
   wanted: readonly FaultKind[],
   { directory, durability }: ProbeOptions,
 ): Promise<SupportedFaults> {
+  const isWanted = (need: Requirement) => wanted.some(({ needs }) => needs.includes(need));
   const reasons: Record<Requirement, string | null> = {
-    disks: wanted.some(({ needs }) => needs.includes("disks"))
-      ? await checkLoopDisks(directory)
-      : null,
+    disks: isWanted("disks") ? await checkLoopDisks(directory) : null,
     fsync: durability === "fsync" ? null : "page-cache durability does not survive this fault",
-    preload: checkSystemFaults(),
+    preload: isWanted("preload") ? checkSystemFaults() : null,
     procfs: hasProcfs() ? null : "this fault needs /proc to inspect sockets and processes",
   };
   const kinds: FaultKind[] = [];

@@ -19,6 +19,7 @@ export interface Episode {
 }
 
 const calmMs = { min: 1500, max: 4000 } as const;
+const briefCalmMs = 1000;
 const afterMsMax = 3000;
 const faultsMax = 3;
 const nodeFaultsMax = 2;
@@ -30,7 +31,7 @@ const nodeFaultsMax = 2;
  */
 export function* schedule(seed: number, kinds: readonly FaultKind[]): Generator<Episode, never> {
   const chance = new Chance(seed);
-  for (let count = 0; ; count++) {
+  for (;;) {
     for (const first of shuffled(kinds, chance)) {
       const together = chance.isHit(0.5) ? addOverlapping(first, { kinds, chance }) : [first];
       yield {
@@ -43,6 +44,16 @@ export function* schedule(seed: number, kinds: readonly FaultKind[]): Generator<
         })),
       };
     }
+  }
+}
+
+/** Yields an endless schedule of single faults, with little time between them. */
+export function* oneAtATime(seed: number, kinds: readonly FaultKind[]): Generator<Episode, never> {
+  const chance = new Chance(seed);
+  for (;;) {
+    const kind = chance.pick(kinds);
+    const [holdMs, faultSeed] = [drawHold(kind, chance), chance.between(0, 2 ** 32 - 1)];
+    yield { calmMs: briefCalmMs, faults: [{ kind, afterMs: 0, holdMs, seed: faultSeed }] };
   }
 }
 
@@ -65,7 +76,8 @@ function combines(together: readonly FaultKind[], kind: FaultKind): boolean {
   if (together.includes(kind)) return false;
   if ([...together, kind].some(({ scope }) => scope === "exclusive")) return false;
   if (kind.scope === "links") return true;
-  const onNodes = together.filter(({ scope }) => scope !== "links");
+  if (kind.scope === "client") return together.every(({ scope }) => scope !== "client");
+  const onNodes = together.filter(({ scope }) => scope === "node" || scope === "cluster");
   if (kind.scope === "cluster") return onNodes.length === 0;
   return onNodes.length < nodeFaultsMax && onNodes.every(({ scope }) => scope === "node");
 }

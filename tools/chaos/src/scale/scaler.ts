@@ -1,17 +1,16 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin, MoveWaitOptions, PartitionMove, TopicDescription } from "@sordini/client";
+import { Chance } from "@sordini/toolkit/chance";
 import { untilWithRetries } from "@sordini/toolkit/until";
-import type { Group } from "../workloads/groups/group.ts";
-import type { LiveView } from "../support/live-view.ts";
-import type { RunContext } from "../load-run.ts";
+import type { RunContext } from "../runner/run.ts";
 import type { Workload } from "../runner/workload.ts";
+import type { Group } from "../workloads/groups/group.ts";
 import { isPartlyCopied } from "./ballast.ts";
 import { type BrokerPortion, checkDisk, checkEven } from "./checks.ts";
 
 export interface ScalerParts extends RunContext {
   readonly group: Group;
   readonly transactions: Workload;
-  readonly view: LiveView;
 }
 
 /** One completed change of the cluster's size. */
@@ -42,11 +41,13 @@ const movesMsMax = 180_000;
 export class Scaler {
   readonly #parts: ScalerParts;
   readonly #admin: Admin;
+  readonly #chance: Chance;
   #added: number[] = [];
 
   constructor(parts: ScalerParts) {
     this.#parts = parts;
     this.#admin = parts.client.admin();
+    this.#chance = new Chance(parts.options.seed);
   }
 
   /** Adds two brokers and balances the cluster. Throws if a step or a check fails. */
@@ -87,15 +88,10 @@ export class Scaler {
 
   /** Waits until every replica is in sync and all clients make progress. */
   async untilHealthy(): Promise<void> {
-    const { group, transactions } = this.#parts;
-    await this.#untilPasses("every replica is in sync", async () => {
-      return (await this.#topics()).flatMap(({ name, partitions }) =>
-        partitions
-          .filter(({ isr, replicas }) => isr.length < replicas.length)
-          .map(({ partition, isr }) => `the ISR of ${name}-${partition} is ${isr.join(",")}`),
-      );
-    });
-    await transactions.untilRecovered();
+    const { environment, clusterView, group, transactions } = this.#parts;
+    environment.checkAlive();
+    await clusterView.untilAllInSync(settleMsMax);
+    await transactions.untilProgress();
     await group.untilStable();
   }
 
@@ -115,19 +111,21 @@ export class Scaler {
 
   /** Kills and restarts a broker. Throws unless a move was running when it died. */
   async #killDuringMove(): Promise<MoveKill> {
-    const { chance, nemesis, group, view } = this.#parts;
-    const role = chance.pick(victimRoles);
-    const downMs = chance.between(0, downMsMax);
+    const { cluster, history, clock, group, view } = this.#parts;
+    const role = this.#chance.pick(victimRoles);
+    const downMs = this.#chance.between(0, downMsMax);
     const move = await this.#untilPartlyCopied();
     const nodeId = await this.#brokerWithRole(role, move);
     const kill = { nodeId, role, move };
-    view.log(`kill -9 ${describeKill(kill)}`);
+    const what = `kill -9 ${describeKill(kill)}`;
+    view.log(what);
+    history.write({ kind: "fault", atMs: clock.now(), what });
     await group.step(brokerStep, async () => {
-      await nemesis.whileDown(nodeId, async () => {
-        const moves = await this.#admin.listMoves({ partitions: [move] });
-        if (moves.length === 0) throw new Error("The move ended before the kill was confirmed");
-        await sleep(downMs);
-      });
+      await cluster.node(nodeId).kill();
+      const moves = await this.#admin.listMoves({ partitions: [move] });
+      if (moves.length === 0) throw new Error("The move ended before the kill was confirmed");
+      await sleep(downMs);
+      await cluster.node(nodeId).start();
       await group.untilStable();
     });
     return kill;
@@ -151,7 +149,7 @@ export class Scaler {
 
   /** Takes the last steps of a decommission: stopping the process, and unregistering it. */
   async #remove(nodeId: number): Promise<void> {
-    await this.#parts.nemesis.retire(nodeId);
+    await this.#parts.environment.retire(nodeId);
     const what = `broker ${nodeId} is unregistered`;
     await this.#follow(what, (wait) => this.#admin.decommissionBroker(nodeId, wait));
   }
@@ -169,7 +167,7 @@ export class Scaler {
 
   async #topics(): Promise<readonly TopicDescription[]> {
     const names = (await this.#admin.listTopics()).map(({ name }) => name);
-    return this.#admin.describeTopics([...new Set([...names, ...internalTopics])]);
+    return this.#admin.describeTopics(names);
   }
 
   /** Repeats `check` until it finds nothing. The error of a timeout has its last findings. */
@@ -177,7 +175,7 @@ export class Scaler {
     let findings: readonly string[] = [];
     try {
       await untilWithRetries({ what, maxMs: settleMsMax }, async () => {
-        this.#parts.nemesis.checkAlive();
+        this.#parts.environment.checkAlive();
         findings = await check();
         return findings.length === 0;
       });
@@ -188,14 +186,14 @@ export class Scaler {
 
   /** Gives a time limit to one of the SDK's waits. Its error says what the moves waited for. */
   async #follow(what: string, wait: (options: MoveWaitOptions) => Promise<unknown>): Promise<void> {
-    const { view, nemesis } = this.#parts;
+    const { view, environment } = this.#parts;
     const signal = AbortSignal.timeout(movesMsMax);
     let status = "";
     try {
       await wait({
         signal,
         onProgress: ({ moves, plannedCount, waits }) => {
-          nemesis.checkAlive();
+          environment.checkAlive();
           status = [`${moves.length} moves are running, ${plannedCount} planned`, ...waits].join(
             "; ",
           );
@@ -209,8 +207,6 @@ export class Scaler {
     }
   }
 }
-
-const internalTopics = ["__consumer_offsets", "__transaction_state"];
 
 /** During such a step, the group's checkers accept that a member's session may expire. */
 const brokerStep = { kind: "broker", lineup: "sordini+kafkajs", victim: null } as const;

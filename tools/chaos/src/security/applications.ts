@@ -24,7 +24,7 @@ export class Applications implements AsyncDisposable {
 
   constructor(options: GroupOptions) {
     this.#bootstrap = options.bootstrap;
-    this.#client = new Client({ bootstrap: options.bootstrap, clientId: "chaos-nemesis" });
+    this.#client = new Client({ bootstrap: options.bootstrap, clientId: "chaos-runner" });
     this.group = new Group(this.#client, options);
   }
 
@@ -62,7 +62,7 @@ export class Applications implements AsyncDisposable {
     await this.#client.close();
     this.#client = new Client({
       bootstrap: this.#bootstrap,
-      clientId: "chaos-nemesis",
+      clientId: "chaos-runner",
       ...this.#reloadingCredentials(),
       sasl: administrator,
     });

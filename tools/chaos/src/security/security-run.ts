@@ -1,29 +1,24 @@
 // Secures a plaintext cluster under load, rotates its certificates, its CA and a password, and then
 // kills its nodes. A majority is always up, so no send may fail.
 
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { type Cluster, createCluster } from "@sordini/testing";
-import { Chance } from "@sordini/toolkit/chance";
-import { runKills } from "../chaos-run.ts";
+import { ClusterView, replicated } from "../cluster/cluster-view.ts";
+import { rotations } from "../cluster/rotations.ts";
+import { killOf } from "../faults/kill.ts";
 import { ClusterLoad } from "../load/cluster-load.ts";
-import { ClusterView } from "../cluster/cluster-view.ts";
-import { checkGroup, type GroupVerdict } from "../workloads/groups/checkers.ts";
-import { emptyHistory } from "../workloads/groups/events.ts";
-import { rowsOfVerdict } from "../workloads/groups/groups-report.ts";
-import { groupSettings } from "../workloads/groups/groups-run.ts";
-import { checkHistoryFile, type HistoryFile, openHistory } from "../load/history-file.ts";
-import { closeOnInterrupt } from "../support/interruption.ts";
+import { checkHistoryFile, type HistoryFile } from "../load/history-file.ts";
+import { readThroughEach } from "../load/reader.ts";
+import { type Environment, inEnvironment } from "../runner/environment.ts";
+import { describeEpisode, EpisodeRunner } from "../runner/episodes.ts";
+import type { KillOptions } from "../runner/options.ts";
+import { describeRun, type LoadReport, loadReportOf, type Row } from "../runner/report-text.ts";
+import { oneAtATime } from "../runner/schedule.ts";
+import { errorMessageOf } from "../support/errors.ts";
 import type { LiveView } from "../support/live-view.ts";
 import { percentile } from "../support/metrics.ts";
-import { type Kill, Nemesis } from "../nemesis.ts";
-import type { ChaosOptions } from "../options.ts";
-import { readEverything } from "../load/reader.ts";
-import { describeRun, type LoadReport, loadReportOf, type Row } from "../runner/report-text.ts";
-import { rotations } from "../cluster/rotations.ts";
 import { RunClock } from "../support/run-clock.ts";
-import { errorMessageOf } from "../support/errors.ts";
+import { checkGroup, type GroupVerdict, rowsOfVerdict } from "../workloads/groups/checkers.ts";
+import { emptyHistory } from "../workloads/groups/events.ts";
+import { groupSettings } from "../workloads/groups/workload.ts";
 import { Applications } from "./applications.ts";
 import { Operator } from "./operator.ts";
 import { type Phase, type PhaseContext, phases } from "./phases.ts";
@@ -44,32 +39,20 @@ export interface PhaseReport {
   readonly evidence: string;
 }
 
-const brokers = 3;
 const topic = "chaos";
 const partitions = 6;
 const producers = 2;
+const inSyncMsMax = 60_000;
+/** The run has only one group, and fewer partitions make its many restarts faster. */
+const settings = { ...groupSettings, "offsets.topic.num.partitions": "3" };
 
 /** Performs the run. The nodes' files are kept if there are violations. */
-export async function runSecurity(options: ChaosOptions, view: LiveView): Promise<SecurityReport> {
-  const directory = mkdtempSync(join(tmpdir(), "sordini-chaos-"));
-  const history = openHistory(options.historyPath ?? join(directory, "history.jsonl"));
-  const dataDirectory = join(directory, "cluster");
-  view.log(`Seed ${options.seed}; writing the history to ${history.path}`);
-  const settings = {
-    ...groupSettings,
-    "sordini.log.durability": options.durability,
-    // The run has only one group, and fewer partitions make its many restarts faster.
-    "offsets.topic.num.partitions": "3",
-  };
-  await using cluster = await createCluster({ brokers, dataDirectory, settings });
-  using _interruption = closeOnInterrupt(cluster);
-  await Promise.all(cluster.nodes.map((node) => node.start()));
-  await using run = new SecurityRun({ options, cluster, history, view });
-  const report = await run.run();
-  await cluster.close();
-  if (report.violations.length > 0) view.log(`Data and logs are kept in ${dataDirectory}`);
-  else rmSync(dataDirectory, { recursive: true });
-  return report;
+export function runSecurity(options: KillOptions, view: LiveView): Promise<SecurityReport> {
+  return inEnvironment({ options, settings }, view, async (environment, history) => {
+    await Promise.all(environment.nodes.map((node) => node.start()));
+    await using run = new SecurityRun({ options, environment, history, view });
+    return await run.run();
+  });
 }
 
 /** Formats the report for the terminal. */
@@ -84,8 +67,8 @@ function figuresOf({ durationMs, acknowledged, failed, latencyMsMax }: PhaseRepo
 }
 
 interface SecurityRunParts {
-  readonly options: ChaosOptions;
-  readonly cluster: Cluster;
+  readonly options: KillOptions;
+  readonly environment: Environment;
   readonly history: HistoryFile;
   readonly view: LiveView;
 }
@@ -101,7 +84,7 @@ class SecurityRun implements AsyncDisposable {
 
   constructor(parts: SecurityRunParts) {
     const { options, history } = parts;
-    const { bootstrap } = parts.cluster;
+    const { bootstrap } = parts.environment.cluster;
     this.#parts = parts;
     this.#applications = new Applications({ bootstrap, topic, partitions, group: "chaos" });
     this.#load = new ClusterLoad({
@@ -121,8 +104,7 @@ class SecurityRun implements AsyncDisposable {
   async run(): Promise<SecurityReport> {
     const { history } = this.#parts;
     const { client, group } = this.#applications;
-    const config = { "min.insync.replicas": "2" };
-    await client.admin().createTopics([{ name: topic, partitions, replicationFactor: 3, config }]);
+    await client.admin().createTopics([replicated(topic, partitions)]);
     const startMs = Math.round(await this.#load.start());
     const abortError = await errorMessageOf(() => this.#runPhases());
     // Even after an error, the run heals the cluster and reads all records back.
@@ -147,7 +129,7 @@ class SecurityRun implements AsyncDisposable {
   }
 
   async #runPhases(): Promise<void> {
-    const { cluster } = this.#parts;
+    const { cluster } = this.#parts.environment;
     const context: PhaseContext = {
       cluster,
       operator: new Operator(cluster),
@@ -186,37 +168,37 @@ class SecurityRun implements AsyncDisposable {
 
   async #kill(): Promise<string> {
     const { options, view } = this.#parts;
-    const kills: Kill[] = [];
-    await runKills({ nemesis: this.#nemesis(), options, kills, view });
-    const failovers = kills.map(({ failoverMs }) => failoverMs);
+    const parts = { clusterView: this.#clusterView, load: this.#load, clock: this.#clock };
+    const runner = new EpisodeRunner({ ...this.#parts, ...parts });
+    const failovers: number[] = [];
+    for (const episode of oneAtATime(options.seed, [killOf(options.target)]).take(options.kills)) {
+      const outcome = await runner.run(episode);
+      failovers.push(...outcome.faults.map(({ recoveryMs }) => recoveryMs));
+      view.log(describeEpisode(failovers.length, outcome));
+    }
     const [p50, p99] = [percentile(failovers, 0.5), percentile(failovers, 0.99)];
-    return `after ${kills.length} kills, writes resumed in ${p50} ms (p50) and ${p99} ms (p99)`;
+    return `after ${options.kills} kills, writes resumed in ${p50} ms (p50) and ${p99} ms (p99)`;
   }
 
   async #untilHealthy(): Promise<void> {
-    const nemesis = this.#nemesis();
-    nemesis.checkAlive();
-    await nemesis.heal();
+    this.#parts.environment.checkAlive();
+    await this.#clusterView.untilAllInSync(inSyncMsMax);
     await this.#applications.group.untilStable();
   }
 
   async #readBack(): Promise<void> {
-    const { cluster, history, view } = this.#parts;
+    const { environment, history, view } = this.#parts;
     await this.#load.stop();
-    await this.#nemesis().heal();
+    await environment.heal();
+    await this.#clusterView.untilAllInSync(inSyncMsMax);
     view.log(`Reading back ${this.#load.acknowledged} acknowledged records`);
     const { credentials } = this.#applications;
     const where = { topic, partitions, history, clock: this.#clock, credentials };
-    for (const [index, bootstrap] of rotations(cluster.bootstrap, brokers).entries()) {
-      await readEverything({ ...where, bootstrap, name: `reader-${index + 1}` });
-    }
+    await readThroughEach({ ...where, bootstrap: environment.cluster.bootstrap });
   }
 
   /** Each use needs a new one, because the administrator's client changes during the run. */
-  #nemesis(): Nemesis {
-    const { options, cluster, history } = this.#parts;
-    const view = new ClusterView(this.#applications.client.admin(), topic);
-    const chance = new Chance(options.seed);
-    return new Nemesis({ cluster, view, load: this.#load, chance, history, clock: this.#clock });
+  get #clusterView(): ClusterView {
+    return new ClusterView(this.#applications.client.admin(), topic);
   }
 }

@@ -4,9 +4,10 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import type { Client, Serde } from "@sordini/client";
+import { replicated } from "../cluster/cluster-view.ts";
 import { Sequences } from "../long-run/application/sequences.ts";
 import type { Numbered } from "../long-run/topics.ts";
-import { replicated, type UpgradeContext } from "./context.ts";
+import type { UpgradeContext } from "./context.ts";
 
 export interface Backup {
   readonly id: string;

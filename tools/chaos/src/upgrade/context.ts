@@ -1,14 +1,9 @@
-import type { NewTopic } from "@sordini/client";
 import { untilWithRetries } from "@sordini/toolkit/until";
-import type { LiveView } from "../support/live-view.ts";
-import type { RunContext } from "../load-run.ts";
-import type { UpgradeOptions } from "../options.ts";
+import type { RunContext } from "../runner/run.ts";
 import type { OldVersion } from "./old-version.ts";
 
 interface UpgradeParts extends RunContext {
-  readonly options: UpgradeOptions;
   readonly old: OldVersion;
-  readonly view: LiveView;
 }
 
 /** What the workloads of an upgrade share. `client` belongs to this checkout's SDK. */
@@ -36,15 +31,9 @@ export function upgradeContextOf(parts: UpgradeParts, violations: string[]): Upg
     watch: (name, work) => void work.catch((error) => violation(`${name} failed: ${error}`)),
     until: (what, holds) =>
       untilWithRetries({ what, maxMs: waitMsMax, pollMs }, async () => {
-        parts.nemesis.checkAlive();
+        parts.environment.checkAlive();
         if (violations.length > 0) throw new Error("A check has failed");
         return holds();
       }),
   };
-}
-
-/** Defines a topic that stays writable while one node restarts. */
-export function replicated(name: string, partitions = 1, config = {}): NewTopic {
-  const all = { "min.insync.replicas": "2", ...config };
-  return { name, partitions, replicationFactor: 3, config: all };
 }

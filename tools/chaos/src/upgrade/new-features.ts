@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { type Client, string } from "@sordini/client";
-import { replicated, type UpgradeContext } from "./context.ts";
+import { replicated } from "../cluster/cluster-view.ts";
+import type { UpgradeContext } from "./context.ts";
 
 const paused = { name: "chaos-paused", value: string } as const;
 const ticks = { name: "chaos-ticks", value: string } as const;

@@ -1,5 +1,6 @@
 import type { Client, Queue } from "@sordini/client";
 import { Chance } from "@sordini/toolkit/chance";
+import { replicated } from "../cluster/cluster-view.ts";
 import { JobLoad } from "../workloads/queues/job-load.ts";
 import {
   type ChaosJob,
@@ -9,9 +10,8 @@ import {
   jobsTopic,
   work,
 } from "../workloads/queues/jobs.ts";
-import { drain, readIds } from "../workloads/queues/queues-run.ts";
 import { checkJobs, type QueueVerdict } from "../workloads/queues/verdict.ts";
-import { type UpgradeContext, replicated } from "./context.ts";
+import type { UpgradeContext } from "./context.ts";
 
 const jobsPerSecond = 20;
 
@@ -22,8 +22,6 @@ export class QueueWorkload implements AsyncDisposable {
   readonly #queue: Queue<typeof jobsTopic>;
   readonly #load: JobLoad;
   readonly #events: JobEvent[] = [];
-  readonly #stopping = new AbortController();
-  #adding = Promise.resolve();
 
   constructor(context: UpgradeContext) {
     const { old, cluster, options } = context;
@@ -40,7 +38,7 @@ export class QueueWorkload implements AsyncDisposable {
       this.#events.push({ id, what, worker: "old", atMs: Date.now() });
     });
     this.#context.watch("The queue's worker", working);
-    this.#adding = this.#load.run(jobsPerSecond, this.#stopping.signal);
+    this.#load.start(jobsPerSecond);
   }
 
   /** Waits until a plain and a delayed job are added and done, and another job is dead. */
@@ -62,19 +60,12 @@ export class QueueWorkload implements AsyncDisposable {
 
   /** Empties the queue, and checks what became of every job. */
   async finish(): Promise<QueueVerdict> {
-    const { client, nemesis, violation } = this.#context;
-    this.#stopping.abort();
-    await this.#adding;
-    const { added, failures } = this.#load;
-    if (failures.length > 0) violation(`${failures.length} queue calls failed: ${failures[0]}`);
-    const drainError = await drain(this.#queue, nemesis);
-    if (drainError !== null) violation(drainError);
+    const { client, environment } = this.#context;
+    await this.#load.drain(() => environment.checkAlive());
     await this.#queue.close();
     return checkJobs({
-      added,
+      ...(await this.#load.history(client)),
       events: this.#events,
-      appendedIds: await readIds(client, jobsTopic),
-      deadIds: await readIds(client, deadTopic),
       // Every restart is clean, so only its own failure may repeat a job.
       killsBeganMs: Infinity,
       killedAtMs: new Map(),
@@ -82,7 +73,7 @@ export class QueueWorkload implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#stopping.abort();
+    this.#load.abort();
     await this.#client.close();
   }
 }

@@ -5,16 +5,17 @@
 import { SordiniError } from "@sordini/client";
 import type { NodeProcess } from "@sordini/testing";
 import { repository, serverProgramIn } from "@sordini/toolkit/install-commit";
+import { replicated } from "../cluster/cluster-view.ts";
+import type { Workload } from "../runner/workload.ts";
 import type { Group } from "../workloads/groups/group.ts";
-import type { TransactionsWorkload } from "../workloads/transactions/workload.ts";
 import type { Backup, BucketWorkload } from "./bucket-workload.ts";
-import { replicated, type UpgradeContext } from "./context.ts";
+import type { UpgradeContext } from "./context.ts";
 import type { NewFeatures } from "./new-features.ts";
 import type { QueueWorkload } from "./queue-workload.ts";
 
 interface Roll extends UpgradeContext {
   readonly group: Group;
-  readonly transactions: TransactionsWorkload;
+  readonly transactions: Workload;
   readonly queue: QueueWorkload;
   readonly bucket: BucketWorkload;
   readonly features: NewFeatures;
@@ -24,6 +25,7 @@ interface Roll extends UpgradeContext {
 
 /** Each phase must acknowledge this many seconds' worth of records. */
 const loadSeconds = 3;
+const inSyncMsMax = 60_000;
 
 /** Takes a cluster of the old version through all phases. Throws if a workload stalls. */
 export async function runSteps(parts: Roll): Promise<void> {
@@ -76,7 +78,7 @@ async function runPhase(parts: Roll, name: string): Promise<void> {
     client.admin().createTopics([replicated(`chaos-phase-${levels.length}`)]),
     parts.until(`${goal} records are acknowledged`, () => load.acknowledged >= goal),
     parts.group.untilStable(),
-    parts.transactions.untilRecovered(),
+    parts.transactions.untilProgress(),
     parts.queue.untilProgress(),
     parts.bucket.untilProgress(),
     parts.features.untilProgress(),
@@ -96,24 +98,13 @@ async function finalizeTooEarly({ client, view }: Roll): Promise<void> {
 
 /** Restarts a node from the checkout in `directory`, and returns the active controller's id. */
 async function restart(parts: Roll, node: NodeProcess, directory: string): Promise<number> {
-  await untilAllInSync(parts);
+  await parts.clusterView.untilAllInSync(inSyncMsMax);
   const code = await node.stop();
   if (code !== 0) throw new Error(`Node ${node.nodeId} exited with ${code}; see ${node.logFile}`);
   await node.start({ program: serverProgramIn(directory) });
-  await untilAllInSync(parts);
+  await parts.clusterView.untilAllInSync(inSyncMsMax);
   const { client } = parts;
   // Without an election, the restarted node would only be a follower until the next node stops.
   await client.admin().electLeaders();
   return (await client.admin().describeQuorum()).leaderId;
-}
-
-function untilAllInSync(parts: Roll): Promise<void> {
-  const admin = parts.client.admin();
-  return parts.until("the replicas of all topics are in sync", async () => {
-    const topics = await admin.describeTopics((await admin.listTopics()).map(({ name }) => name));
-    const all = topics.flatMap(({ partitions }) => partitions);
-    return all.every(
-      ({ leader, isr, replicas }) => leader !== null && isr.length === replicas.length,
-    );
-  });
 }

@@ -3,14 +3,14 @@ import { untilWithRetries } from "@sordini/toolkit/until";
 import type { InstanceProcess } from "../cluster/instance-process.ts";
 
 /** Kafka's session timeout of 45 s would make a run wait too long for a silent instance. */
-export const streamsSettings = {
+export const shortSessions = {
   "group.consumer.session.timeout.ms": "6000",
   "group.consumer.heartbeat.interval.ms": "1000",
 };
 
 const waitMsMax = 90_000;
 
-/** Observes a streams app from outside, through its consumer group and its topics. */
+/** Observes an application from outside, through its consumer group and its topics. */
 export class AppView {
   readonly #client: Client;
   readonly #admin: Admin;
@@ -50,9 +50,17 @@ export class AppView {
     });
   }
 
+  /** Returns the end offsets, including open transactions. It waits for the end of an outage. */
+  async ends(topics: readonly string[]) {
+    const list = () => this.#admin.listOffsets(topics, "latest", { isolation: "read_uncommitted" });
+    let ends: Awaited<ReturnType<typeof list>> = [];
+    await this.until("the end offsets are known", async () => (ends = await list()).length > 0);
+    return ends;
+  }
+
   /** Waits until the app has committed, in each partition, a record written after this call. */
   async untilProgress(topics: readonly string[]): Promise<void> {
-    const ends = await this.#admin.listOffsets(topics, "latest", { isolation: "read_uncommitted" });
+    const ends = await this.ends(topics);
     await this.until(`the app has processed new records of ${topics.join(" and ")}`, async () => {
       const offsets = await this.#admin.listGroupOffsets(this.#app);
       const committed = new Map(offsets.map((each) => [partitionName(each), each.offset]));

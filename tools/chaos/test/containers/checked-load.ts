@@ -3,12 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
 import { expect } from "vitest";
-import { ClusterLoad } from "../../src/load/cluster-load.ts";
 import { ClusterView } from "../../src/cluster/cluster-view.ts";
+import { rotations } from "../../src/cluster/rotations.ts";
+import { ClusterLoad } from "../../src/load/cluster-load.ts";
 import { generators } from "../../src/load/generators/catalogue.ts";
 import { HistoryFile, checkHistoryFile } from "../../src/load/history-file.ts";
 import { readEverything, TailReader } from "../../src/load/reader.ts";
-import { rotations } from "../../src/cluster/rotations.ts";
 import { RunClock } from "../../src/support/run-clock.ts";
 
 /** The queries and wait conditions that a scenario can use. */

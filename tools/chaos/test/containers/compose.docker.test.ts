@@ -4,9 +4,9 @@ import { fileURLToPath } from "node:url";
 import { Client } from "@sordini/client";
 import { beforeAll, describe, expect, test } from "vitest";
 import { ClusterView } from "../../src/cluster/cluster-view.ts";
+import { underCheckedLoad } from "./checked-load.ts";
 import { ComposeProject } from "./compose-project.ts";
 import { buildImage, docker, hasEngineFor, imageName, inspect, root } from "./engine.ts";
-import { underCheckedLoad } from "./checked-load.ts";
 
 // Tests the compose files in real containers under load and faults (`npm run chaos:docker`).
 

@@ -1,11 +1,11 @@
 import type { Cluster } from "@sordini/testing";
+import { normalConditions } from "@sordini/testing/proxies";
 import { Chance } from "@sordini/toolkit/chance";
 import { expect, test } from "vitest";
 import type { ClusterView } from "../../src/cluster/cluster-view.ts";
 import { faultKinds } from "../../src/faults/catalogue.ts";
 import type { FaultContext } from "../../src/faults/fault.ts";
 import { affectedBy, pickVictim } from "../../src/faults/victims.ts";
-import { normalConditions } from "@sordini/testing/proxies";
 import { Network } from "../../src/network/network.ts";
 
 const nodeIds = [1, 2, 3];

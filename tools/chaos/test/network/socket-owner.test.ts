@@ -1,7 +1,8 @@
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { expect, test } from "vitest";
-import { socketInode, socketOwner } from "../../src/network/socket-owner.ts";
+import { childProcessIds, socketInode, socketOwner } from "../../src/network/socket-owner.ts";
 
 const rest = "00000000:00000000 00:00000000 00000000 0 0";
 const table = [
@@ -34,4 +35,10 @@ test.skipIf(process.platform !== "linux")("the owner of a real connection is fou
   expect(await socketOwner(ports, [1 << 29])).toBeUndefined();
   socket.destroy();
   server.close();
+});
+
+test.skipIf(process.platform !== "linux")("a spawned client is among the children", async () => {
+  const child = spawn("cat");
+  expect(await childProcessIds()).toContain(child.pid);
+  child.kill();
 });

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin } from "@sordini/client";
 import { expect, test } from "vitest";
-import { RunClock } from "../../src/support/run-clock.ts";
 import { LeaderWatch } from "../../src/runner/leader-watch.ts";
+import { RunClock } from "../../src/support/run-clock.ts";
 
 /** Fakes a cluster with one partition, whose replicas are nodes 1 and 2. */
 function fakeCluster() {

@@ -1,11 +1,12 @@
 import { rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect } from "vitest";
-import { type ChaosOptions, LiveView, runChaos } from "../../src/index.ts";
+import { type KillOptions, LiveView, runChaos } from "../../src/index.ts";
+import { LogWorkload } from "../../src/workloads/log.ts";
 
 const silent = new LiveView({ write: () => undefined });
 
-type Case = Pick<ChaosOptions, "client" | "target">;
+type Case = Pick<KillOptions, "client" | "target">;
 
 /** Kills the target once under load, and checks that every record is stored exactly once. */
 export async function expectNoLossAfterKill({ client, target }: Case): Promise<void> {
@@ -17,9 +18,9 @@ export async function expectNoLossAfterKill({ client, target }: Case): Promise<v
       recordsPerSecond: 500,
       seed: 1,
       durability: "fsync",
-      historyPath: null,
     },
     silent,
+    new LogWorkload(),
   );
   expect(report).toMatchObject({
     violations: [],
@@ -28,11 +29,11 @@ export async function expectNoLossAfterKill({ client, target }: Case): Promise<v
     duplicated: 0,
     failed: 0,
     kills: 1,
-    target,
+    episodes: 1,
   });
   expect(report.acknowledged).toBe(report.sent);
   expect(report.read).toBe(report.sent);
   expect(report.sent).toBeGreaterThan(100);
-  expect(report.failoverP99Ms).toBeGreaterThan(0);
+  expect(report.pauseMsMax).toBeGreaterThan(0);
   rmSync(dirname(report.historyPath), { recursive: true });
 }

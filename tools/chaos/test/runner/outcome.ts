@@ -1,7 +1,7 @@
-import type { TimedOutcome } from "../../src/runner/report.ts";
+import type { RunOutcome } from "../../src/runner/report.ts";
 
 /** Returns the outcome of a four-second run with a kill followed by a pause. */
-export function timedOutcome(changes: Partial<TimedOutcome> = {}): TimedOutcome {
+export function runOutcome(changes: Partial<RunOutcome> = {}): RunOutcome {
   const kill = {
     kind: "kill",
     text: "kill -9 node 1 (a leader)",
@@ -22,21 +22,16 @@ export function timedOutcome(changes: Partial<TimedOutcome> = {}): TimedOutcome 
   };
   return {
     options: {
-      minutes: 0.1,
-      faults: ["kill", "pause"],
       recordsPerSecond: 10,
       seed: 1,
       durability: "fsync",
       client: "sordini",
-      historyPath: null,
-      reportPath: null,
     },
     skipped: [],
     episodes: [
       { label: "kill", faults: [kill], afterHealMs: 10, rejoinMs: 60 },
       { label: "pause", faults: [pause], afterHealMs: 30, rejoinMs: 40 },
     ],
-    idlePhases: 0,
     startMs: 300,
     durationMs: 4000,
     sent: 1,
@@ -66,7 +61,7 @@ export function timedOutcome(changes: Partial<TimedOutcome> = {}): TimedOutcome 
     reportPath: "r.html",
     abortError: null,
     readError: null,
-    workloadViolations: [],
+    verdicts: [],
     ...changes,
   };
 }

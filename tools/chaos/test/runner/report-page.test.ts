@@ -2,8 +2,8 @@ import { checkHistory } from "@sordini/toolkit/history";
 import { expect, test } from "vitest";
 import { reportPage } from "../../src/runner/page/report-page.ts";
 import { niceStep } from "../../src/runner/page/svg.ts";
-import { timedReportOf } from "../../src/runner/report.ts";
-import { timedOutcome } from "./outcome.ts";
+import { reportOf } from "../../src/runner/report.ts";
+import { runOutcome } from "./outcome.ts";
 
 const history = checkHistory([
   { kind: "sent", atMs: 0, name: 0, producer: 0 },
@@ -11,9 +11,9 @@ const history = checkHistory([
   { kind: "read", atMs: 2, reader: "r", partition: 0, offset: 0, name: 0 },
 ]);
 
-function page(changes: Parameters<typeof timedOutcome>[0] = {}): string {
-  const outcome = timedOutcome(changes);
-  return reportPage(timedReportOf(outcome, history), outcome);
+function page(changes: Parameters<typeof runOutcome>[0] = {}): string {
+  const outcome = runOutcome(changes);
+  return reportPage(reportOf(outcome, history), outcome);
 }
 
 function count(text: string, pattern: RegExp): number {

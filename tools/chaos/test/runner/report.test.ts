@@ -1,8 +1,8 @@
 import { checkHistory } from "@sordini/toolkit/history";
 import { expect, test } from "vitest";
 import type { CalmChange } from "../../src/runner/leader-watch.ts";
-import { describeTimedReport, type TimedOutcome, timedReportOf } from "../../src/runner/report.ts";
-import { timedOutcome } from "./outcome.ts";
+import { describeReport, type RunOutcome, reportOf } from "../../src/runner/report.ts";
+import { runOutcome } from "./outcome.ts";
 
 const goodHistory = checkHistory([
   { kind: "sent", atMs: 0, name: 0, producer: 0 },
@@ -10,12 +10,12 @@ const goodHistory = checkHistory([
   { kind: "read", atMs: 2, reader: "r", partition: 0, offset: 0, name: 0 },
 ]);
 
-function violations(changes: Partial<TimedOutcome>): readonly string[] {
-  return timedReportOf(timedOutcome(changes), goodHistory).violations;
+function violations(changes: Partial<RunOutcome>): readonly string[] {
+  return reportOf(runOutcome(changes), goodHistory).violations;
 }
 
 test("a successful run has no violations", () => {
-  const report = timedReportOf(timedOutcome(), goodHistory);
+  const report = reportOf(runOutcome(), goodHistory);
   expect(report).toMatchObject({
     acknowledged: 1,
     lost: 0,
@@ -25,6 +25,7 @@ test("a successful run has no violations", () => {
     leaderChanges: 1,
     falseFailovers: 0,
     failoverP50Ms: 150,
+    pauseMsMax: 150,
     violations: [],
     recovery: {
       kill: {
@@ -36,16 +37,16 @@ test("a successful run has no violations", () => {
       },
     },
   });
-  expect(describeTimedReport(report)).toContain("All checks passed.");
+  expect(describeReport(report)).toContain("All checks passed.");
 });
 
-const [killed] = timedOutcome().episodes;
+const [killed] = runOutcome().episodes;
 const missed = killed && {
   ...killed,
   faults: killed.faults.map((span) => ({ ...span, happened: false, proof: "it was down" })),
 };
 
-test.each<[string, Partial<TimedOutcome>, string]>([
+test.each<[string, Partial<RunOutcome>, string]>([
   ["an early end", { abortError: "no leader" }, "the run ended early: no leader"],
   [
     "a failed final read",
@@ -55,15 +56,18 @@ test.each<[string, Partial<TimedOutcome>, string]>([
   [
     "a send that failed",
     { failed: 2, lastFailure: "UNKNOWN_TOPIC_OR_PARTITION" },
-    "2 sends failed although every outage was brief; last error: UNKNOWN_TOPIC_OR_PARTITION",
+    "2 sends failed: UNKNOWN_TOPIC_OR_PARTITION",
   ],
   [
     "a fault without effect",
     { episodes: missed === undefined ? [] : [missed] },
     "a fault had no effect: kill -9 node 1 (a leader): it was down",
   ],
-  ["no episode", { episodes: [] }, "the run was too short for a single episode"],
-  ["no progress", { idlePhases: 2 }, "no progress in 2 fault-free phases"],
+  [
+    "a violation of a workload",
+    { verdicts: [{ figures: {}, rows: [], violations: ["a job was lost"] }] },
+    "a job was lost",
+  ],
   [
     "a difference between replicas",
     { convergence: { partitions: 1, bytes: 5, differences: ["a and b first differ at byte 5"] } },
@@ -73,17 +77,21 @@ test.each<[string, Partial<TimedOutcome>, string]>([
   expect(violations(changes)).toEqual([violation]);
 });
 
+test("a history without acknowledgements is a violation", () => {
+  const { violations: found } = reportOf(runOutcome(), checkHistory([]));
+  expect(found).toEqual(["no record was acknowledged"]);
+});
+
 const calmChanges: CalmChange[] = [
   { atMs: 100, what: "node 2 became the active controller, term 3", isFailover: true },
   { atMs: 200, what: "node 1 became leader of partition 0, epoch 4", isFailover: false },
 ];
 
 test("false failovers fail a run without faults, and are only counted in other runs", () => {
-  const options = { ...timedOutcome().options, faults: [] };
-  expect(violations({ options, calmChanges, episodes: [] })).toEqual([
+  expect(violations({ calmChanges, episodes: [] })).toEqual([
     "false failover: node 2 became the active controller, term 3",
   ]);
-  expect(timedReportOf(timedOutcome({ calmChanges }), goodHistory)).toMatchObject({
+  expect(reportOf(runOutcome({ calmChanges }), goodHistory)).toMatchObject({
     leaderChangesWhileCalm: 2,
     falseFailovers: 1,
     violations: [],

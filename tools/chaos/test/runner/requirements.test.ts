@@ -17,7 +17,7 @@ test("each fault is supported or skipped with a reason, and probing leaves no fi
 });
 
 test("power-loss is skipped with page-cache durability", async () => {
-  const wanted = ["kill", "power-loss"].map(faultKind);
+  const wanted = ["kill", "power-loss"].map((name) => faultKind(name));
   const { kinds, skipped } = await supportedFaults(wanted, { directory, durability: "page-cache" });
   expect(kinds.map(({ name }) => name)).toEqual(["kill"]);
   expect(skipped).toMatchObject([{ fault: "power-loss" }]);

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { faultKind, faultKinds } from "../../src/faults/catalogue.ts";
 import type { FaultKind } from "../../src/faults/fault.ts";
 import { type Episode, schedule } from "../../src/runner/schedule.ts";
+import { StreamsWorkload } from "../../src/workloads/streams/workload.ts";
 
 function episodes(seed: number, kinds: readonly FaultKind[], count = 200): Episode[] {
   const drawn = schedule(seed, kinds);
@@ -14,7 +15,7 @@ test("the schedule depends only on the seed", () => {
 });
 
 test("a fixed seed produces a known schedule", () => {
-  const kinds = ["kill", "pause", "partition"].map(faultKind);
+  const kinds = ["kill", "pause", "partition"].map((name) => faultKind(name));
   const drawn = episodes(7, kinds, 6).map(({ calmMs, faults }) => {
     const each = faults.map(({ kind, afterMs, holdMs }) => `${kind.name} ${afterMs}+${holdMs}`);
     return `${calmMs} ${each.join(", ")}`;
@@ -47,6 +48,15 @@ test("overlapping faults never target the same node, and node faults spare one n
     expect(onCluster === 0 || (onCluster === 1 && onNodes === 0)).toBe(true);
     expect(new Set(faults.map(({ kind }) => kind)).size).toBe(faults.length);
   }
+});
+
+test("a workload's fault overlaps with those of the cluster, but not with its own", () => {
+  const drawn = episodes(4, [...faultKinds, ...new StreamsWorkload().faults], 1000);
+  const scopes = drawn.map(({ faults }) => faults.map(({ kind }) => kind.scope));
+  const others = scopes.flatMap((each) => {
+    return each.includes("client") ? each.toSpliced(each.indexOf("client"), 1) : [];
+  });
+  expect(new Set(others)).toEqual(new Set(["node", "cluster", "links"]));
 });
 
 test("about half of the episodes combine faults", () => {

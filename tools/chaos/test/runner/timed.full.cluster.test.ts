@@ -1,8 +1,9 @@
 import { readFileSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
-import { LiveView, runTimed, type TimedOptions } from "../../src/index.ts";
+import { LiveView, runChaos, type TimedOptions } from "../../src/index.ts";
 import { hasProcfs } from "../../src/runner/requirements.ts";
+import { LogWorkload } from "../../src/workloads/log.ts";
 
 const silent = new LiveView({ write: () => undefined });
 const options: TimedOptions = {
@@ -12,13 +13,11 @@ const options: TimedOptions = {
   seed: 11,
   durability: "fsync",
   client: "sordini",
-  historyPath: null,
-  reportPath: null,
 };
 
 // This test injects kills, pauses and partitions for half a minute, alone and combined.
 test.skipIf(!hasProcfs())("overlapping kills, pauses and partitions lose no record", async () => {
-  const report = await runTimed(options, silent);
+  const report = await runChaos(options, silent, new LogWorkload());
   expect(report).toMatchObject({
     violations: [],
     lost: 0,

@@ -4,9 +4,8 @@ import { Client } from "@sordini/client";
 import { startCluster } from "@sordini/testing";
 import { expect, test } from "vitest";
 import { LiveView } from "../../src/index.ts";
-import type { ScaleOptions } from "../../src/options.ts";
 import { checkNeverOffline, eventsOf } from "../../src/scale/checks.ts";
-import { runScale } from "../../src/scale/scale-run.ts";
+import { runScale, type ScaleOptions } from "../../src/scale/scale-run.ts";
 
 const options: ScaleOptions = {
   rounds: 1,
@@ -14,15 +13,16 @@ const options: ScaleOptions = {
   seed: 1,
   durability: "fsync",
   client: "sordini",
-  historyPath: null,
 };
 
 test("a cluster grows and shrinks under load and kills", async () => {
   const report = await runScale(options, new LiveView({ write: () => undefined }));
   expect(report.violations).toEqual([]);
-  expect(report.resizes.map(({ brokers }) => brokers.length)).toEqual([5, 3]);
-  expect(report.group.processed).toBe(report.acknowledged);
-  expect(report.transactions.committed).toBeGreaterThan(20);
+  expect(report.workloads.map(({ figures }) => figures)).toMatchObject([
+    { processed: report.acknowledged },
+    { committed: expect.toSatisfy((count: number) => count > 20) },
+    { resizes: [{ brokers: { length: 5 } }, { brokers: { length: 3 } }] },
+  ]);
   rmSync(dirname(report.historyPath), { recursive: true });
 });
 

@@ -1,5 +1,5 @@
 import type { EpisodeOutcome } from "../episodes.ts";
-import type { TimedOutcome, TimedReport } from "../report.ts";
+import type { RunOutcome, RunReport } from "../report.ts";
 import { faultChart } from "./fault-chart.ts";
 import { leaderChart } from "./leader-chart.ts";
 import { latencyChart, rateChart } from "./rate-charts.ts";
@@ -9,7 +9,7 @@ import { type Cell, table } from "./table.ts";
 import { type Interval, TimeAxis } from "./time-axis.ts";
 
 /** Renders the report as one HTML page with inline SVG charts and no scripts. */
-export function reportPage(report: TimedReport, outcome: TimedOutcome): string {
+export function reportPage(report: RunReport, outcome: RunOutcome): string {
   const title = `Chaos run, seed ${report.seed}`;
   const body = [
     element("h1", {}, title),
@@ -32,7 +32,7 @@ export function reportPage(report: TimedReport, outcome: TimedOutcome): string {
   ].join("\n");
 }
 
-function summary(report: TimedReport): string {
+function summary(report: RunReport): string {
   const faults = Object.entries(report.faults).map(([name, count]) => `${count} × ${name}`);
   const what = faults.length === 0 ? "no faults" : faults.join(", ");
   const skipped = report.skipped.map(({ fault, reason }) => ` Skipped: ${fault} (${reason}).`);
@@ -40,7 +40,7 @@ function summary(report: TimedReport): string {
   return escaped(`${seconds} s, durability ${report.durability}, ${what}.${skipped.join("")}`);
 }
 
-function verdict({ violations }: TimedReport): string {
+function verdict({ violations }: RunReport): string {
   if (violations.length === 0) {
     return element("div", { class: "verdict kept" }, "✓ All checks passed.");
   }
@@ -49,7 +49,7 @@ function verdict({ violations }: TimedReport): string {
   return heading + element("ul", {}, items.join(""));
 }
 
-function cards(report: TimedReport): string {
+function cards(report: RunReport): string {
   const metrics: [string, number | string][] = [
     ["acknowledged", report.acknowledged],
     ["lost", report.lost],
@@ -68,7 +68,7 @@ function cards(report: TimedReport): string {
   return element("div", { class: "cards" }, drawn.join(""));
 }
 
-function timeline({ durationMs }: TimedReport, outcome: TimedOutcome): string {
+function timeline({ durationMs }: RunReport, outcome: RunOutcome): string {
   const { episodes, leaders, controllers, seconds } = outcome;
   const axis = new TimeAxis({ endMs: durationMs, shaded: episodes.map(intervalOf) });
   return [
@@ -105,7 +105,7 @@ function key(entries: readonly (readonly [variable: string, name: string])[]): s
   return element("div", { class: "key" }, items.join(""));
 }
 
-function recoveryTable({ recovery }: TimedReport): string {
+function recoveryTable({ recovery }: RunReport): string {
   const columns = ["fault", "count", "since fault p50", "p99", "since healing p50", "p99"];
   const rows = Object.entries(recovery).map(([label, metrics]): Cell[] => [
     label,
@@ -118,7 +118,7 @@ function recoveryTable({ recovery }: TimedReport): string {
   return table("Recovery time until the next acknowledged record", columns, rows);
 }
 
-function faultTable({ episodes }: TimedOutcome): string {
+function faultTable({ episodes }: RunOutcome): string {
   const rows = episodes.flatMap(({ faults }, index) =>
     faults.map((span): Cell[] => [
       index + 1,
@@ -133,7 +133,7 @@ function faultTable({ episodes }: TimedOutcome): string {
   return table("Faults", columns, rows);
 }
 
-function calmTable({ calmChanges }: TimedOutcome): string {
+function calmTable({ calmChanges }: RunOutcome): string {
   const rows = calmChanges.map(({ atMs, what, isFailover }): Cell[] => [
     `${(atMs / 1000).toFixed(1)} s`,
     what,

@@ -2,6 +2,7 @@
 // coordinators stored. Each checker yields one message per violation.
 
 import { violationsMax } from "@sordini/toolkit/history";
+import type { Row } from "../../runner/report-text.ts";
 import type { GroupHistory, MemberEvent } from "./events.ts";
 import { Owners } from "./owners.ts";
 
@@ -45,6 +46,16 @@ export function checkGroup(history: GroupHistory): GroupVerdict {
   };
 }
 
+/** Returns the report rows that every run with a consumer group prints. */
+export function rowsOfVerdict(verdict: GroupVerdict): readonly Row[] {
+  const { processed, skipped, repeated, commits, regressions } = verdict;
+  const details = `${skipped} skipped, ${repeated} redelivered`;
+  return [
+    ["processed", `${processed} by the consumer group (${details})`],
+    ["commits", `${commits} (${regressions} moved an offset backwards)`],
+  ];
+}
+
 function* oneOwnerPerEpoch(history: GroupHistory): Generator<string> {
   const owners = new Map<string, string>();
   for (const { member, partitions, epoch } of ofKind(history, "assigned")) {
@@ -59,7 +70,7 @@ function* oneOwnerPerEpoch(history: GroupHistory): Generator<string> {
 
 /**
  * A partition must be revoked before it is reassigned. The exception is an owner whose session may
- * have expired, because it was paused or was rediscovering its coordinator after a broker died.
+ * have expired, because it was paused or lost its coordinator in a fault of the cluster.
  */
 function* revokedBeforeAssigned({ events, steps }: GroupHistory): Generator<string> {
   const owners = new Owners();

@@ -23,7 +23,10 @@ export type MemberEvent = (MemberReport | MemberFault) & {
   readonly member: string;
 };
 
-/** One disturbance, from its start until the group is stable again. */
+/**
+ * One disturbance, from its start until the group is stable again. A `broker` step is any fault of
+ * the cluster, and may overlap with the steps of members.
+ */
 export interface Step {
   readonly kind: "calm" | "join" | "leave" | "crash" | "pause" | "resume" | "broker";
   /** The client libraries in the group. */

@@ -72,12 +72,18 @@ export class Group implements AsyncDisposable {
   /** Runs `work` as one step of the history, and returns its duration in milliseconds. */
   async step(step: Omit<Step, "fromMs" | "toMs">, work: () => Promise<unknown>): Promise<number> {
     const fromMs = Date.now();
-    try {
-      await work();
-      return Date.now() - fromMs;
-    } finally {
-      this.#steps.push({ ...step, fromMs, toMs: Date.now() });
-    }
+    const end = this.beginStep(step, fromMs);
+    await work().finally(end);
+    return Date.now() - fromMs;
+  }
+
+  /** Begins a step of the history, which lasts until the result is called. */
+  beginStep(step: Omit<Step, "fromMs" | "toMs">, fromMs = Date.now()): () => void {
+    const open = { ...step, fromMs, toMs: Infinity };
+    this.#steps.push(open);
+    return () => {
+      open.toMs = Date.now();
+    };
   }
 
   /** Waits until each partition has one running owner and the assignment is even. */
@@ -91,13 +97,15 @@ export class Group implements AsyncDisposable {
    */
   async untilStable(): Promise<void> {
     await this.untilBalanced();
-    const ends = await this.#ends();
+    let ends: readonly number[] = [];
+    // A fault of the cluster may be in progress.
+    await this.until("the ends are known", async () => (ends = await this.#ends()).length > 0);
     const isAhead = () => ends.every((end, index) => (this.#committed.get(index) ?? 0) > end);
     await this.until("every partition is committed", () => this.#isBalanced() && isAhead());
   }
 
   /** Waits until `holds` returns true. Throws on a timeout, or as soon as a member fails. */
-  async until(what: string, holds: () => boolean): Promise<void> {
+  async until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
     try {
       await untilWithRetries({ what, maxMs: waitMsMax }, async () => {
         for (const member of this.#members) member.check();

@@ -4,9 +4,10 @@
 import type { Client } from "@sordini/client";
 import { decodeRecord } from "@sordini/coordinators";
 import { ClusterView } from "../../cluster/cluster-view.ts";
+import { withoutClockError } from "../../faults/degraded-node.ts";
 import type { StoredCommit } from "./events.ts";
 
-export const offsetsTopic = "__consumer_offsets";
+const offsetsTopic = "__consumer_offsets";
 
 /** Returns every commit in log order. The log must not have been compacted. */
 export async function readCommits(client: Client): Promise<readonly StoredCommit[]> {
@@ -16,7 +17,8 @@ export async function readCommits(client: Client): Promise<readonly StoredCommit
     const record = decodeRecord({ key: key ?? new Uint8Array(), value });
     if (record.kind !== "offsetCommit") continue;
     // A tombstone counts as offset 0, because it makes the group start over.
-    const { offset = 0, commitTimestamp: atMs = 0 } = record.value ?? {};
+    const { offset = 0, commitTimestamp } = record.value ?? {};
+    const atMs = commitTimestamp === undefined ? 0 : withoutClockError(commitTimestamp);
     commits.push({ partition: record.key.partition, offset, atMs });
   }
   return commits;

@@ -1,6 +1,7 @@
-// Measures the cost of membership changes. Steps that kill a broker are excluded, because their
-// duration is dominated by the failover.
+// Measures the cost of membership changes. Steps during a fault of the cluster are excluded,
+// because their duration is dominated by the failover.
 
+import type { Row } from "../../runner/report-text.ts";
 import { percentile } from "../../support/metrics.ts";
 import type { GroupHistory, MemberEvent, Step } from "./events.ts";
 import { Owners } from "./owners.ts";
@@ -29,7 +30,11 @@ interface StepTimings extends Step {
 
 /** Returns the measurements for each lineup, in run order. */
 export function timingsOf(history: GroupHistory): readonly Timings[] {
-  const measured = [...measureSteps(history)].filter(({ kind }) => kind !== "broker");
+  const faults = history.steps.filter(({ kind }) => kind === "broker");
+  const undisturbed = history.steps.filter((step) =>
+    faults.every(({ fromMs, toMs }) => toMs <= step.fromMs || step.toMs <= fromMs),
+  );
+  const measured = [...measureSteps({ ...history, steps: undisturbed })];
   return [...Map.groupBy(measured, ({ lineup }) => lineup)].map(([lineup, steps]) => {
     const takeovers = steps.filter(({ kind }) => kind === "crash").map((step) => step.takeoverMs);
     const calm = steps.filter(({ kind }) => kind === "calm");
@@ -44,6 +49,17 @@ export function timingsOf(history: GroupHistory): readonly Timings[] {
       calmGapMsMax: longest(calm.flatMap(({ gapMs }) => gapMs)),
     };
   });
+}
+
+export function rowsOfTimings(timings: Timings): readonly Row[] {
+  const { lineup, crashes, takeoverP50Ms: p50, takeoverP99Ms: p99 } = timings;
+  const ms = (value: number | null): string => (value === null ? "-" : `${value} ms`);
+  const gaps = `longest gap ${ms(timings.gapMsMax)} (${ms(timings.calmGapMsMax)} without faults)`;
+  return [
+    ["members", lineup],
+    ["  takeover", `p50 ${ms(p50)}, p99 ${ms(p99)}, crashes: ${crashes}`],
+    ["  other members", `stopped for at most ${ms(timings.stoppedMsMax)}, ${gaps}`],
+  ];
 }
 
 function* measureSteps({ events, steps, ends }: GroupHistory): Generator<StepTimings> {

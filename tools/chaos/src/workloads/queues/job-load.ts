@@ -1,10 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Queue } from "@sordini/client";
+import type { Client, JobCounts, Queue } from "@sordini/client";
 import type { Chance } from "@sordini/toolkit/chance";
-import type { JobKind, jobsTopic } from "./jobs.ts";
+import { untilWithRetries } from "@sordini/toolkit/until";
+import { AppView } from "../app-view.ts";
+import { deadTopic, group, type JobKind, jobsTopic } from "./jobs.ts";
 import type { AddedJob } from "./verdict.ts";
 
 const tickMs = 50;
+const drainMsMax = 90_000;
 const weights = { immediate: 11, delayed: 4, cancelled: 2, failing: 2, poison: 1 };
 const kinds = Object.entries(weights).flatMap(([kind, length]) =>
   Array.from({ length }, () => kind as JobKind),
@@ -26,11 +29,54 @@ export class JobLoad {
   readonly #queue: Queue<typeof jobsTopic>;
   readonly #chance: JobChance;
   readonly #ids: JobIds;
+  readonly #stopping = new AbortController();
+  #adding = Promise.resolve();
 
   constructor(queue: Queue<typeof jobsTopic>, chance: JobChance, ids: JobIds = { firstId: 0 }) {
     this.#ids = ids;
     this.#queue = queue;
     this.#chance = chance;
+  }
+
+  /** Adds jobs in the background, until `drain` or `abort` is called. */
+  start(jobsPerSecond: number): void {
+    this.#adding = this.run(jobsPerSecond, this.#stopping.signal);
+  }
+
+  abort(): void {
+    this.#stopping.abort();
+  }
+
+  /**
+   * Stops adding, and waits until the queue is empty. Rejects on a timeout, if `checkAlive` throws,
+   * or if any call has failed.
+   */
+  async drain(checkAlive: () => void): Promise<void> {
+    this.abort();
+    await this.#adding;
+    let counts: JobCounts | null = null;
+    let emptyPolls = 0;
+    const what = () => `the queue is empty. The counts were ${JSON.stringify(counts)}`;
+    await untilWithRetries({ what, maxMs: drainMsMax, pollMs: 500 }, async () => {
+      checkAlive();
+      counts = await this.#queue.counts();
+      const { ready, active, retrying, scheduled } = counts;
+      // The counts are not one snapshot, so a single poll can miss a job that changes its state.
+      emptyPolls = ready + active + retrying + scheduled === 0 ? emptyPolls + 1 : 0;
+      return emptyPolls === 3;
+    });
+    const { failures } = this;
+    if (failures.length > 0) throw new Error(`${failures.length} calls failed: ${failures[0]}`);
+  }
+
+  /** Returns the acknowledged jobs, and the ids of the records in the queue's two topics. */
+  async history(client: Client) {
+    const idsIn = async (topic: typeof jobsTopic): Promise<number[]> => {
+      const records = await new AppView(client, group, () => []).read(topic);
+      return records.flatMap(({ value }) => value?.id ?? []);
+    };
+    const [appendedIds, deadIds] = [await idsIn(jobsTopic), await idsIn(deadTopic)];
+    return { added: this.added, appendedIds, deadIds };
   }
 
   /** Adds jobs until the signal is aborted, and resolves once every call has ended. */

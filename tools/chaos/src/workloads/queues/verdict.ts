@@ -1,3 +1,4 @@
+import type { Row } from "../../runner/report-text.ts";
 import type { JobEvent, JobKind } from "./jobs.ts";
 
 /** A job whose `add` has been acknowledged. */
@@ -86,6 +87,19 @@ export function checkJobs(history: QueueHistory): QueueVerdict {
       ...(done.size === 0 ? ["no job succeeded"] : []),
     ],
   };
+}
+
+export function rowsOfJobs(jobs: QueueVerdict): readonly Row[] {
+  const { added, done, cancelled, dead, returnMs } = jobs;
+  const times = `median ${returnMs[returnMs.length >> 1]} ms, slowest ${returnMs.at(-1)} ms`;
+  return [
+    ["jobs", `${added} added, ${done} done, ${cancelled} cancelled, ${dead} dead`],
+    ["  lost", String(jobs.lost)],
+    ["  early", String(jobs.early)],
+    ["  before kills", `${jobs.startsBeforeKills} starts around rolling restarts`],
+    ["  repeats", String(jobs.repeats)],
+    ["  returned", returnMs.length === 0 ? "0" : `${returnMs.length}: ${times}`],
+  ];
 }
 
 function returnTimesOf(events: readonly JobEvent[], kills: QueueHistory["killedAtMs"]): number[] {

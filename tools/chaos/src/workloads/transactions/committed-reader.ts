@@ -1,7 +1,7 @@
 import type { CommittedRead, ReadRecord } from "@sordini/toolkit/history";
 import type { Credentials } from "../../cluster/credentials.ts";
-import type { RunClock } from "../../support/run-clock.ts";
 import type { Sdk } from "../../cluster/sdk.ts";
+import type { RunClock } from "../../support/run-clock.ts";
 
 export interface CommittedReaderOptions {
   readonly sdk: Sdk;

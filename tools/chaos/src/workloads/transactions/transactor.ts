@@ -3,8 +3,8 @@ import type { Client, Transaction, TransactionalProducer } from "@sordini/client
 import type { Chance } from "@sordini/toolkit/chance";
 import type { RecordedTransaction, TransactionOutcome } from "@sordini/toolkit/history";
 import type { Credentials } from "../../cluster/credentials.ts";
-import type { RunClock } from "../../support/run-clock.ts";
 import type { Sdk } from "../../cluster/sdk.ts";
+import type { RunClock } from "../../support/run-clock.ts";
 
 export interface TransactorOptions {
   readonly sdk: Sdk;

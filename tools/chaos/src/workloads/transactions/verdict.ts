@@ -3,6 +3,7 @@ import {
   type TransactionHistory,
   type TransactionOutcome,
 } from "@sordini/toolkit/history";
+import type { Row } from "../../runner/report-text.ts";
 
 export interface TransactionsVerdict extends Readonly<Record<TransactionOutcome, number>> {
   /** The number of transactions of unknown outcome that turned out to be committed. */
@@ -42,4 +43,16 @@ export function verdictOf(history: TransactionHistory): TransactionsVerdict {
     tornWrites: violationCounts.NoTornTransaction ?? 0,
     violations,
   };
+}
+
+export function rowsOfTransactions(verdict: TransactionsVerdict): readonly Row[] {
+  const { committed, aborted, unknown, unknownButVisible, ...found } = verdict;
+  const unknowns = `${unknown} unknown (${unknownButVisible} of them visible)`;
+  return [
+    ["transactions", `${committed} committed, ${aborted} aborted, ${unknowns}`],
+    ["  lost writes", String(found.lostWrites)],
+    ["  aborted reads", String(found.abortedReads)],
+    ["  duplicates", String(found.duplicates)],
+    ["  torn writes", String(found.tornWrites)],
+  ];
 }

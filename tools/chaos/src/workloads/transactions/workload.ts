@@ -1,21 +1,20 @@
-import { createWriteStream } from "node:fs";
 import { join } from "node:path";
-import { pipeline } from "node:stream/promises";
 import * as currentSdk from "@sordini/client";
 import { Chance } from "@sordini/toolkit/chance";
 import type { CommittedRead, RecordedTransaction } from "@sordini/toolkit/history";
 import { untilWithRetries } from "@sordini/toolkit/until";
-import { ClusterView } from "../../cluster/cluster-view.ts";
+import { replicated } from "../../cluster/cluster-view.ts";
 import { rotations } from "../../cluster/rotations.ts";
 import type { Sdk } from "../../cluster/sdk.ts";
-import type { Workload, WorkloadContext } from "../../runner/workload.ts";
+import { saveJsonLines } from "../../load/history-file.ts";
+import type { Workload, WorkloadContext, WorkloadVerdict } from "../../runner/workload.ts";
 import {
   CommittedReader,
   type CommittedReaderOptions,
   readAllCommitted,
 } from "./committed-reader.ts";
 import { Transactor } from "./transactor.ts";
-import { type TransactionsVerdict, verdictOf } from "./verdict.ts";
+import { rowsOfTransactions, verdictOf } from "./verdict.ts";
 
 const topic = "chaos-transactions";
 const partitions = 6;
@@ -25,44 +24,43 @@ const transactionalIds = requestTimeoutsMs.map((_, index) => `chaos-${index + 1}
 const readers = 2;
 /** This is below the transaction timeout, so that a timeout cannot pass as a recovery. */
 const progressMsMax = 30_000;
-const inSyncMsMax = 60_000;
 
 /** Transactional producers and `read_committed` readers on a topic of their own. */
 export class TransactionsWorkload implements Workload {
+  readonly faults = [];
   readonly #sdk: Sdk;
-  readonly #chance: Chance;
   readonly #history = { transactions: [] as RecordedTransaction[], reads: [] as CommittedRead[] };
-  #context: WorkloadContext | null = null;
+  #context!: WorkloadContext;
   #transactors: readonly Transactor[] = [];
   #readers: readonly CommittedReader[] = [];
 
-  constructor(seed: number, sdk: Sdk = currentSdk) {
+  constructor(sdk: Sdk = currentSdk) {
     this.#sdk = sdk;
-    this.#chance = new Chance(seed);
   }
 
   async start(context: WorkloadContext): Promise<void> {
     this.#context = context;
-    const config = { "min.insync.replicas": "2" };
-    await context.admin.createTopics([{ name: topic, partitions, replicationFactor: 3, config }]);
+    const chance = new Chance(context.options.seed);
+    await context.client.admin().createTopics([replicated(topic, partitions)]);
     this.#readers = this.#readerOptions("tail").map((options) => new CommittedReader(options));
     this.#transactors = requestTimeoutsMs.map((requestTimeoutMs, index) => {
       return new Transactor({
         ...context,
+        bootstrap: context.cluster.bootstrap,
         sdk: this.#sdk,
         transactionalId: transactionalIds[index] as string,
         requestTimeoutMs,
         topic,
         partitions,
-        chance: new Chance(this.#chance.between(0, 2 ** 32 - 1)),
+        chance: new Chance(chance.between(0, 2 ** 32 - 1)),
         onEnded: (transaction) => this.#history.transactions.push(transaction),
       });
     });
     for (const transactor of this.#transactors) transactor.start();
-    await this.untilRecovered();
+    await this.untilProgress();
   }
 
-  async untilRecovered(): Promise<void> {
+  async untilProgress(): Promise<void> {
     const counters = (): number[] => [
       ...this.#transactors.map(({ committed }) => committed),
       ...this.#readers.flatMap(({ positions }) => positions),
@@ -74,30 +72,28 @@ export class TransactionsWorkload implements Workload {
 
   async finish(): Promise<void> {
     await Promise.all(this.#transactors.map((transactor) => transactor.stop()));
-    const { bootstrap, credentials, admin } = this.#started;
-    await using client = new this.#sdk.Client({ bootstrap, ...credentials });
+    const { cluster, credentials } = this.#context;
+    await using client = new this.#sdk.Client({ bootstrap: cluster.bootstrap, ...credentials });
     await this.#checkNothingHangs(client);
     for (const options of this.#readerOptions("final")) await readAllCommitted(options);
-    // The run goes on to compare the replicas of all topics.
-    for (const name of [topic, "__transaction_state"]) {
-      await new ClusterView(admin, name).untilInSync(inSyncMsMax);
-    }
   }
 
-  async close(): Promise<readonly string[]> {
+  async verdict(): Promise<WorkloadVerdict> {
+    await this[Symbol.asyncDispose]();
+    const { transactions, reads } = this.#history;
+    const path = join(this.#context.directory, "transactions.jsonl");
+    await saveJsonLines(path, [...transactions, ...reads]);
+    const verdict = verdictOf(this.#history);
+    const successors = this.#transactors.reduce((sum, { replaced }) => sum + replaced, 0);
+    return {
+      figures: { ...verdict, successors },
+      rows: [...rowsOfTransactions(verdict), ["  successors", String(successors)]],
+      violations: [...this.#failures.map(({ message }) => message), ...verdict.violations],
+    };
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all([...this.#transactors, ...this.#readers].map((each) => each.stop()));
-    const file = createWriteStream(join(this.#started.directory, "transactions.jsonl"));
-    await pipeline(linesOf([...this.#history.transactions, ...this.#history.reads]), file);
-    return [...this.#failures.map(({ message }) => message), ...this.verdict().violations];
-  }
-
-  verdict(): TransactionsVerdict {
-    return verdictOf(this.#history);
-  }
-
-  /** The number of producers that were replaced by a successor. */
-  get replaced(): number {
-    return this.#transactors.reduce((sum, { replaced }) => sum + replaced, 0);
   }
 
   /**
@@ -138,9 +134,9 @@ export class TransactionsWorkload implements Workload {
   }
 
   #readerOptions(prefix: string): CommittedReaderOptions[] {
-    const { bootstrap: all, credentials, clock } = this.#started;
+    const { cluster, credentials, clock } = this.#context;
     const onRead = (read: CommittedRead): void => void this.#history.reads.push(read);
-    return rotations(all, readers).map((bootstrap, index) => {
+    return rotations(cluster.bootstrap, readers).map((bootstrap, index) => {
       const name = `${prefix}-${index + 1}`;
       return { sdk: this.#sdk, name, bootstrap, credentials, topic, partitions, clock, onRead };
     });
@@ -149,13 +145,4 @@ export class TransactionsWorkload implements Workload {
   get #failures(): readonly Error[] {
     return [...this.#transactors, ...this.#readers].flatMap(({ failure }) => failure ?? []);
   }
-
-  get #started(): WorkloadContext {
-    if (this.#context === null) throw new Error("The workload has not been started");
-    return this.#context;
-  }
-}
-
-function* linesOf(values: readonly object[]): Generator<string> {
-  for (const value of values) yield `${JSON.stringify(value)}\n`;
 }

@@ -24,3 +24,9 @@ test("calm steps are reported separately, and broker kills are excluded", () => 
     step broker; a released 0; a assigned 0 2`);
   expect(timings).toMatchObject([{ calmGapMsMax: 30, gapMsMax: null, stoppedMsMax: null }]);
 });
+
+test("a member's step is excluded if it overlaps with a fault of the cluster", () => {
+  const history = historyOf("a assigned 0 1; step crash a; a killed; b assigned 0 2");
+  const fault = { kind: "broker", lineup: "sordini", victim: null, fromMs: 0, toMs: 15 } as const;
+  expect(timingsOf({ ...history, steps: [fault, ...history.steps] })).toEqual([]);
+});

@@ -2,10 +2,9 @@ import { rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { Client } from "@sordini/client";
 import { expect, test } from "vitest";
-import { LiveView, runTimed, type TimedOptions } from "../../../src/index.ts";
+import { LiveView, runChaos, type TimedOptions } from "../../../src/index.ts";
 import { hasProcfs } from "../../../src/runner/requirements.ts";
 import type { WorkloadContext } from "../../../src/runner/workload.ts";
-import { runTransactions } from "../../../src/workloads/transactions/transactions-run.ts";
 import { TransactionsWorkload } from "../../../src/workloads/transactions/workload.ts";
 
 const silent = new LiveView({ write: () => undefined });
@@ -16,17 +15,17 @@ const options: TimedOptions = {
   seed: 11,
   durability: "fsync",
   client: "sordini",
-  historyPath: null,
-  reportPath: null,
 };
 const timeout = 180_000;
 
 test.skipIf(!hasProcfs())("transactions stay atomic under faults", { timeout }, async () => {
-  const report = await runTransactions(options, silent);
+  const report = await runChaos(options, silent, new TransactionsWorkload());
   expect(report.violations).toEqual([]);
   expect(report.episodes).toBeGreaterThan(0);
-  expect(report.transactions.committed).toBeGreaterThan(20);
-  expect(report.replacedProducers).toBeGreaterThan(0);
+  expect(report.workloads[0]?.figures).toMatchObject({
+    committed: expect.toSatisfy((count: number) => count > 20),
+    successors: expect.toSatisfy((count: number) => count > 0),
+  });
   rmSync(dirname(report.historyPath), { recursive: true });
 });
 
@@ -35,7 +34,7 @@ class HangingWorkload extends TransactionsWorkload {
   #bootstrap = "";
 
   override start(context: WorkloadContext): Promise<void> {
-    this.#bootstrap = context.bootstrap;
+    this.#bootstrap = context.cluster.bootstrap;
     return super.start(context);
   }
 
@@ -49,7 +48,7 @@ class HangingWorkload extends TransactionsWorkload {
 
 test("a transaction that is still open at the end fails the run", { timeout }, async () => {
   const calm = { ...options, minutes: 0.05, faults: [] };
-  const report = await runTimed(calm, silent, new HangingWorkload(calm.seed));
+  const report = await runChaos(calm, silent, new HangingWorkload());
   expect(report.violations).toContainEqual(expect.stringContaining("no transaction hangs"));
   expect(report.violations).toContain("the transactions were not read to their end");
   rmSync(dirname(report.historyPath), { recursive: true });

@@ -1,24 +1,27 @@
 import { UsageError } from "@sordini/toolkit/flags";
 import { expect, test } from "vitest";
-import { faultNames } from "../src/faults/catalogue.ts";
-import { help, parseChaosCommand } from "../src/options.ts";
+import { help, parseChaosCommand } from "../src/command-line.ts";
+import { faultKinds } from "../src/faults/catalogue.ts";
+import { LogWorkload } from "../src/workloads/log.ts";
+
+const faultNames = faultKinds.map(({ name }) => name);
 
 function parse(line: string) {
   return parseChaosCommand(line === "" ? [] : line.split(" "));
 }
 
-test("without arguments, the run kills one node at a time", () => {
+test("without arguments, the log workload runs under the default faults", () => {
   expect(parse("")).toMatchObject({
-    mode: "kills",
+    mode: "faults",
     json: false,
     help: false,
+    workload: expect.any(LogWorkload),
     options: {
-      kills: 10,
-      target: "random",
+      minutes: 5,
+      faults: ["kill", "pause", "partition"],
       recordsPerSecond: 1000,
       durability: "fsync",
       client: "sordini",
-      historyPath: null,
       seed: expect.any(Number),
     },
   });
@@ -26,8 +29,8 @@ test("without arguments, the run kills one node at a time", () => {
 
 test("every option of a kill run is parsed", () => {
   const line = "--kills 3 --target all --rate 50 --seed 0 --page-cache --history h.jsonl --json";
-  expect(parse(line)).toEqual({
-    mode: "kills",
+  expect(parse(line)).toMatchObject({
+    mode: "faults",
     json: true,
     help: false,
     options: {
@@ -43,21 +46,6 @@ test("every option of a kill run is parsed", () => {
   });
 });
 
-test("--minutes selects a timed run with the default faults", () => {
-  expect(parse("--minutes 20")).toMatchObject({
-    mode: "timed",
-    options: {
-      minutes: 20,
-      faults: ["kill", "pause", "partition"],
-      recordsPerSecond: 1000,
-      durability: "fsync",
-      client: "sordini",
-      historyPath: null,
-      reportPath: null,
-    },
-  });
-});
-
 test.each([
   ["none", []],
   ["all", faultNames],
@@ -69,27 +57,19 @@ test.each([
   });
 });
 
-test("--members is parsed into lineups", () => {
-  expect(parse("--workload groups --members sordini,sordini+kafkajs")).toMatchObject({
-    mode: "groups",
-    options: { minutes: 10, lineups: [["sordini"], ["sordini", "kafkajs"]] },
+test("the faults of a workload belong to the default and to all", () => {
+  const own = ["kill-worker", "pause-worker"];
+  expect(parse("--workload queues")).toMatchObject({
+    options: { faults: ["kill", "pause", "partition", ...own], recordsPerSecond: 100 },
   });
-});
-
-test("--workload transactions takes the options of a timed run", () => {
-  expect(parse("--workload transactions --faults kill")).toMatchObject({
-    mode: "transactions",
-    options: { minutes: 5, faults: ["kill"] },
+  expect(parse("--workload queues --faults all")).toMatchObject({
+    options: { faults: [...faultNames, ...own] },
   });
 });
 
 test("--workload scale grows and shrinks twice by default", () => {
   expect(parse("--workload scale")).toMatchObject({ mode: "scale", options: { rounds: 2 } });
   expect(parse("--workload scale --rounds 1")).toMatchObject({ options: { rounds: 1 } });
-});
-
-test("--workload streams makes 30 kills by default", () => {
-  expect(parse("--workload streams")).toMatchObject({ mode: "streams", options: { kills: 30 } });
 });
 
 test("--workload security ends with 20 kills by default", () => {
@@ -108,7 +88,7 @@ test.each([
 );
 
 test("--help names every fault", () => {
-  for (const name of faultNames) expect(help).toContain(` ${name} `);
+  for (const name of [...faultNames, "kill-member"]) expect(help).toContain(` ${name} `);
 });
 
 test.each([
@@ -116,27 +96,23 @@ test.each([
   ["--rate fast", "--rate fast: expected a whole number from 1 to 1000000"],
   ["--seed 1.5", "--seed 1.5: expected a whole number from 0 to 281474976710656"],
   [
-    "--target everyone",
+    "--kills 1 --target everyone",
     "--target everyone: expected one of leader, follower, controller, random, all",
   ],
   ["--kils 3", "Unknown option '--kils'"],
   ["--minutes 0", "--minutes 0: expected a number above 0, up to 10080"],
   ["--minutes 1e3", "--minutes 1e3: expected a number above 0, up to 10080"],
-  ["--minutes 1 --faults kil", '--faults kil: unknown fault "kil"; expected kill, kill-all, pause'],
-  ["--minutes 1 --kills 3", "--kills cannot be combined with --minutes"],
-  ["--faults kill", "--faults requires --minutes"],
-  [
-    "--workload group",
-    "--workload group: expected groups, transactions, streams, queues, scale or security",
-  ],
+  ["--faults kill,kil", "--faults kil: expected one of kill, kill-all, pause"],
+  ["--faults kill-worker", "--faults kill-worker: expected one of"],
+  ["--minutes 1 --kills 3", "--minutes cannot be combined with --kills"],
+  ["--target leader", "--target requires --kills"],
+  ["--workload group", "--workload group: expected one of log, transactions, groups, queues"],
   ["--workload streams --secure", "--secure cannot be combined with --workload streams"],
   ["--workload scale --kills 3", "--kills cannot be combined with --workload scale"],
   ["--rounds 3", "--rounds requires --workload scale"],
   ["--workload security --minutes 1", "--minutes cannot be combined with --workload security"],
   ["--upgrade-from main --secure", "--secure cannot be combined with --upgrade-from"],
-  ["--workload transactions --kills 3", "--kills cannot be combined with --workload transactions"],
-  ["--workload groups --kills 3", "--kills cannot be combined with --workload groups"],
-  ["--workload groups --members sordini+", 'unknown client ""; expected sordini, kafkajs'],
+  ["--workload groups --members sordini+x", "--members x: expected one of sordini, kafkajs"],
   ["--workload groups --members kafkajs,confluent-kafka", "have no assignor in common"],
   ["--members kafkajs", "--members requires --workload groups"],
   ["--upgrade-from main --minutes 1", "--minutes cannot be combined with --upgrade-from"],
