@@ -5,8 +5,6 @@ import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test, vi } from "vitest";
 import { batchOf, callFrom, valuesOf } from "@sordini/broker/test-client";
 import { type NamedPartition, TransactionCluster } from "@sordini/broker/test-transaction-cluster";
-import type { BackupContext } from "../src/backup/context.ts";
-import { cutCalls } from "../src/backup/cut-calls.ts";
 import { objectStorageOf, type RemoteLimits } from "../src/feature.ts";
 import { listBackupEntries } from "../src/format/backup-store.ts";
 import { type Backup, getBackup } from "../src/format/index.ts";
@@ -393,15 +391,6 @@ test("a backup is complete if calls take 4 seconds and metadata takes 10", async
   const backup = await cluster.run(running);
   expect(backup).toMatchObject({ problems: [], groups: [{ groupId: "app" }] });
   expect(await restored(backup, "a")).toEqual(["debit"]);
-});
-
-test("a broker honours the longHoldMs that 1.0.0-rc.2 sends", async () => {
-  const { cluster, time } = await start({});
-  const { callPeer } = remoteOf(cluster.broker(1)).context as BackupContext;
-  const to = { nodeId: 2, timeoutMs: 1000 };
-  await cluster.run(callPeer(cutCalls.hold, { cutId: "c", holdMs: 2000, longHoldMs: 8000 }, to));
-  await time.advance(5000);
-  expect(await cluster.run(callPeer(cutCalls.release, { cutId: "c" }, to))).toBeNull();
 });
 
 test("a backup waits longer for a slow upload than for a failing one", async () => {

@@ -51,8 +51,7 @@ export const cutCalls = {
   hold: peerMethod({
     name: "holdCut",
     route: "stream",
-    // Only 1.0.0-rc.2 sends `longHoldMs`. It does so for a hold above 2 s, and caps `holdMs` there.
-    request: v.object({ cutId, holdMs: quantity, longHoldMs: v.optional(quantity) }),
+    request: v.object({ cutId, holdMs: quantity }),
     response: v.null(),
   }),
   /** Fails if the hold has expired. */

@@ -66,8 +66,8 @@ export class LocalCuts {
   calls(): PeerCallRow[] {
     return [
       serving(cutCalls.probe, () => this.#checkRegistered() ?? this.context.partitions.list.length),
-      serving(cutCalls.hold, ({ cutId, holdMs, longHoldMs = holdMs }) =>
-        this.#hold(cutId, Math.min(longHoldMs, this.context.limits.holdMsMax)),
+      serving(cutCalls.hold, ({ cutId, holdMs }) =>
+        this.#hold(cutId, Math.min(holdMs, this.context.limits.holdMsMax)),
       ),
       serving(cutCalls.release, ({ cutId }) => this.#release(cutId)),
       serving(cutCalls.readTransactions, ({ cutId, shard }) => {
