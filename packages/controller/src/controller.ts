@@ -274,10 +274,8 @@ export class Controller {
   }
 
   /** Records what a controller can read, as it reported when it connected. */
-  peerFound(nodeId: NodeId, supportedLevel: number, readsLeadershipIds = true): void {
+  peerFound(nodeId: NodeId, supportedLevel: number): void {
     this.#peerLevels.record(nodeId, supportedLevel);
-    if (readsLeadershipIds) this.#node.olderPeers.delete(nodeId);
-    else this.#node.olderPeers.add(nodeId);
   }
 
   /**

@@ -150,8 +150,8 @@ export class ControllerNode {
           clusterId,
           nodeId,
           receive: (from, message, sender) => controller.receive(from, message, sender),
-          onPeerFound: ({ nodeId: peer }, supportedLevel, readsLeadershipIds) => {
-            controller.peerFound(peer, supportedLevel, readsLeadershipIds);
+          onPeerFound: ({ nodeId: peer }, supportedLevel) => {
+            controller.peerFound(peer, supportedLevel);
             transport.peerFound(peer);
           },
           onPeerLost: (peer) => controller.peerLost(peer.nodeId, peer.directoryId),

@@ -1,4 +1,3 @@
-import type { NodeId } from "@sordini/base";
 import type { LogId, Message, Outgoing, Send, SnapshotChunkHeader, Voter } from "@sordini/raft";
 import { appendBytesMax } from "../limits.ts";
 import { fillAppend } from "./append-split.ts";
@@ -13,8 +12,6 @@ export interface MessageSenderOptions {
   readonly entries: EntryLog;
   readonly disk: DiskQueue;
   readonly store: RaftStore;
-  /** See `RaftNode.olderPeers`. */
-  readonly olderPeers: ReadonlySet<NodeId>;
   readonly isStopped: () => boolean;
   /** Called if the snapshot file cannot be read. */
   readonly onFailure: (error: unknown) => void;
@@ -43,10 +40,7 @@ export class MessageSender {
 
   /** Sends a message that depends on no write. */
   transmit(to: Voter, message: Message): void {
-    const sent = this.#options.olderPeers.has(to.nodeId)
-      ? { ...message, leadershipId: undefined }
-      : message;
-    this.#options.send(to, encodeMessage({ to, message: sent }));
+    this.#options.send(to, encodeMessage({ to, message }));
   }
 
   #prepare(to: Voter, message: Outgoing): Transmission {

@@ -104,8 +104,6 @@ const noCallbacks: Waiting = { proposals: [], change: null };
 export class RaftNode {
   readonly self: Peer;
   readonly entries: EntryLog;
-  /** The controllers whose release cannot decode leadership ids. */
-  readonly olderPeers = new Set<NodeId>();
   readonly #options: RaftNodeOptions;
   readonly #store: RaftStore;
   readonly #disk: DiskQueue;
@@ -148,7 +146,6 @@ export class RaftNode {
       entries: this.entries,
       disk: this.#disk,
       store: opened.store,
-      olderPeers: this.olderPeers,
       isStopped: () => this.#stopped,
       onFailure: this.#failLater,
     });

@@ -19,11 +19,7 @@ export interface RaftServiceOptions {
    * Called when a controller opens its stream. `supportedLevel` is the highest `metadata.version`
    * that it can read.
    */
-  readonly onPeerFound: (
-    peer: RaftSender,
-    supportedLevel: number,
-    readsLeadershipIds: boolean,
-  ) => void;
+  readonly onPeerFound: (peer: RaftSender, supportedLevel: number) => void;
   /** Called when a controller's stream has ended or broken. */
   readonly onPeerLost: (peer: RaftSender) => void;
   readonly timers: HelloTimers;
@@ -54,7 +50,7 @@ export function raftHandlers(options: RaftServiceOptions): Handlers<typeof raftS
           cancelHelloTimeout();
           from = { nodeId: fromNodeId, directoryId: fromDirectoryId };
           stream.write({ errorCode: 0 });
-          options.onPeerFound(from, hello.supportedLevel, hello.readsLeadershipIds);
+          options.onPeerFound(from, hello.supportedLevel);
         }
         if (from === null || message.length === 0) return;
         options.receive(from, message, { advertised, wallMs: wallMs ?? undefined });
