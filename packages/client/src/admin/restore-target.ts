@@ -44,21 +44,12 @@ export async function sendRestored(
   routed: readonly RoutedQuery<RestoredRecords & { topic: string }>[],
 ): Promise<readonly { errorCode: number; errorMessage: string | null; logEnd: number }[]> {
   const partitions = routed.map(({ query, leaderEpoch }) => ({ ...query, leaderEpoch }));
-  const send = (fields: object, version: number) =>
-    brokers.connections.request(address, {
-      api: restoreRecords,
-      body: { ...fields, timeoutMs: commitWaitMs },
-      timeoutMs: commitWaitMs + brokers.surveyTimeoutMs,
-      minVersion: version,
-      maxVersion: version,
-    });
-  try {
-    return (await send({ partitions }, 1)).partitions;
-  } catch (error) {
-    // The connection knows the broker's versions, so this error has cost no round trip.
-    if (!(error instanceof SordiniError) || error.code !== "UNSUPPORTED_VERSION") throw error;
-    return Promise.all(partitions.map((partition) => send(partition, 0)));
-  }
+  const response = await brokers.connections.request(address, {
+    api: restoreRecords,
+    body: { partitions, timeoutMs: commitWaitMs },
+    timeoutMs: commitWaitMs + brokers.surveyTimeoutMs,
+  });
+  return response.partitions;
 }
 
 async function append(
