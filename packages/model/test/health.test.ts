@@ -116,7 +116,10 @@ describe("assessHealth", () => {
   });
 
   test.each<[string, Partial<ClusterFacts>]>([
-    ["nodes of 1.0.0-rc.3, which omit facts", { controllerSettings: [{ nodeId: 2 }] }],
+    [
+      "a controller without risky settings",
+      { controllerSettings: [{ nodeId: 2, isStandalone: false, allowsDowngrade: false }] },
+    ],
     ["the only voter", { ...withVoters([voter(3)], [voter(2)]), ...withBroker3(standalone) }],
     ["different ports", { brokers: [broker(1, at("a", 1)), broker(2, at("a", 2)), broker(3)] }],
     [

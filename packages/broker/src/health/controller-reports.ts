@@ -1,30 +1,31 @@
 import { isFailure } from "@sordini/base";
 import { isLive } from "@sordini/metadata";
 import {
+  type ConfigReport,
   type InspectedCluster,
   isDown,
-  type NodeCertificates,
   type QuorumFacts,
-  type RiskySettings,
 } from "@sordini/model/health";
 import * as v from "valibot";
 import type { ClusterNodes } from "../controller/cluster-nodes.ts";
 import { slowRetryMs } from "../limits.ts";
 import { type PeerCallRow, peerMethod, serving } from "../ports/peer-calls.ts";
-import { expiringCertificates, riskySettings } from "./read-report.ts";
+import { expiringCertificates } from "./read-report.ts";
 
-type NodeReport = RiskySettings & Omit<NodeCertificates, "nodeId">;
-
-/** The name is that of 1.0.0-rc.3, whose response has only the certificates. */
-const readNodeReport = peerMethod<null, NodeReport>({
+/** It also reads the risky settings. 1.0.0-rc.4 knows the call by this name. */
+const readNodeReport = peerMethod({
   name: "readExpiringCertificates",
   route: "direct",
   request: v.null(),
-  response: v.object({ expiringCertificates, ...riskySettings }),
+  response: v.object({
+    expiringCertificates: v.pipe(expiringCertificates, v.readonly()),
+    isStandalone: v.boolean(),
+    allowsDowngrade: v.boolean(),
+  }),
 });
 
 /** Returns the call with which a node, in either role, reports on its certificates and settings. */
-export function nodeReportCalls(read: () => NodeReport): PeerCallRow[] {
+export function nodeReportCalls(read: () => ConfigReport): PeerCallRow[] {
   return [
     serving(readNodeReport, () => {
       const { expiringCertificates = [], isStandalone = false, allowsDowngrade = false } = read();
@@ -35,7 +36,7 @@ export function nodeReportCalls(read: () => NodeReport): PeerCallRow[] {
 
 /**
  * Reads the reports of the running voters that no live broker's report covers. It omits a voter
- * that does not respond in time, or that runs 1.0.0-rc.2 and so lacks the call.
+ * that does not respond in time.
  */
 export async function readControllerReports(
   { view, callPeer }: Pick<ClusterNodes, "view" | "callPeer">,
@@ -51,7 +52,7 @@ export async function readControllerReports(
   });
   const received = (await Promise.all(reports)).flat();
   return {
-    controllerCertificates: received.map(({ nodeId, expiringCertificates = [] }) => ({
+    controllerCertificates: received.map(({ nodeId, expiringCertificates }) => ({
       nodeId,
       expiringCertificates,
     })),

@@ -21,14 +21,10 @@ export const expiringCertificates = v.array(
   }),
 );
 
-export const riskySettings = {
-  isStandalone: v.exactOptional(v.boolean()),
-  allowsDowngrade: v.exactOptional(v.boolean()),
-};
-
 /** The compiler demands a schema for each field that is not in the `healthSchemas` of a feature. */
 const fields = {
-  ...riskySettings,
+  isStandalone: v.exactOptional(v.boolean()),
+  allowsDowngrade: v.exactOptional(v.boolean()),
   configWarnings: v.exactOptional(v.array(v.string())),
   peerRefusal: v.exactOptional(v.string()),
   expiringCertificates: v.exactOptional(expiringCertificates),

@@ -25,7 +25,7 @@ export interface ClusterFacts extends FeatureFacts {
   readonly schemasTopic?: { readonly partitions: number; readonly policy: string } | undefined;
 }
 
-/** Settings that work today, but can cause harm later. 1.0.0-rc.3 omits them. */
+/** Settings that work today, but can cause harm later. */
 export interface RiskySettings {
   /** True for a controller that would start a new cluster if its disk were empty. */
   readonly isStandalone?: boolean;
@@ -58,8 +58,8 @@ export interface RedundancyFacts {
   readonly availableBrokers: number;
   /** The cluster's own topics in which a partition has only one replica. */
   readonly unreplicatedTopics: Sample;
-  /** The other topics in which a partition has only one replica. 1.0.0-rc.2 omits this. */
-  readonly unreplicatedUserTopics?: Sample;
+  /** The other topics in which a partition has only one replica. */
+  readonly unreplicatedUserTopics: Sample;
 }
 
 /** What a broker's features know about the whole cluster. */
@@ -136,7 +136,7 @@ export interface ConfigReport extends RiskySettings {
 
 /** The state of one broker's disks and logs, which is not in the metadata. */
 export interface BrokerReport extends ConfigReport {
-  /** The broker that a client has reached. 1.0.0-rc.3 and calls between brokers omit it. */
+  /** The broker that a client has reached. Calls between brokers omit it. */
   readonly responderId?: NodeId;
   /**
    * The clocks of this broker and the active controller, if they disagree with those of the other

@@ -26,7 +26,7 @@ export function checkRedundancy(
 
 /** Returns at most one note, which includes the users' topics once three brokers are available. */
 function checkTopics(facts: RedundancyFacts): Finding[] {
-  const { availableBrokers, unreplicatedTopics, unreplicatedUserTopics = sampleOf([]) } = facts;
+  const { availableBrokers, unreplicatedTopics, unreplicatedUserTopics } = facts;
   if (availableBrokers < advisedReplicas || unreplicatedUserTopics.count === 0) {
     return checkInternalTopics(facts);
   }
