@@ -228,7 +228,7 @@ test("a snapshot plus the later batches equals a replay of the whole log (I28, B
     }
     snapshots += subject.snapshots;
   });
-  // This example once stored the same snapshot twice and crashed on the second write.
+  // The example gives the broker a reason to store the same snapshot twice.
   await fc.assert(property, { numRuns: 20 * inject("runsFactor"), examples: [[639381145]] });
   expect(snapshots).toBeGreaterThan(0);
 });

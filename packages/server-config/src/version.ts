@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 const manifest = readFileSync(new URL("../package.json", import.meta.url), "utf8");
 const { version } = JSON.parse(manifest) as { readonly version: string };
 
-/** Returns the version of Sordini that is running, such as `1.0.0-rc.2`. */
+/** Returns the version of Sordini that is running, such as `1.0.0`. */
 export function sordiniVersion(): string {
   return version;
 }

@@ -347,7 +347,7 @@ export class FollowerReplica implements Role, ReadableReplica {
 
   #append(recordSets: readonly PushedRecordSet[], push: ReplicaPush): void {
     const isCold = (recordSets.at(-1)?.nextOffset ?? 0) <= push.highWatermark;
-    // A leader of an earlier release sends its history without arrivals.
+    // A leader of 1.0.0-rc.4 sends its history without arrivals.
     const arrivalMs = push.arrivalMs ?? (isCold ? noArrivalMs : undefined);
     const isUnread = this.#isUnread;
     for (const { bytes, baseOffset, nextOffset, producerBatches } of recordSets) {

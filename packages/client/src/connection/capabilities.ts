@@ -7,7 +7,7 @@ type Announced = Response<typeof apis.apiVersions>;
 export class Capabilities {
   /** Whether the broker knows Sordini's private fields and APIs (docs/design/sdk.md#protocol). */
   readonly isSordini: boolean;
-  /** Empty on Kafka, on 1.0.0-rc.2, and on a listener that requires a login. */
+  /** Empty on Kafka, and on a listener that requires a login. */
   readonly clusterId: string;
   readonly #versions: ReadonlyMap<number, Announced["apiKeys"][number]>;
   readonly #features: Announced["finalizedFeatures"];

@@ -49,8 +49,8 @@ test("a new client whose login one broker refuses uses another", async () => {
   });
 });
 
-// An unregistered broker serves neither producer ids nor metadata. Each failure used to rotate the
-// client, so two concurrent failures brought it back to the same broker.
+// An unregistered broker serves neither producer ids nor metadata. If each failure rotated the
+// client, two concurrent failures would bring it back to the same broker.
 test("a rejected call tries another broker even if a concurrent call already rotated", async () => {
   const brokers = brokersOf([1, 2].map((port) => ({ host: "h", port })));
   const requested: number[] = [];

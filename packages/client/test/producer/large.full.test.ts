@@ -70,7 +70,7 @@ test("a rejected 30 MiB batch is split, and only the oversized record fails", as
   expect(producer.bufferedBytes).toBe(0);
 });
 
-// The queue of waiting sends was once quadratic, at 20 times the cost of sendMany. A promise per
+// A quadratic queue of waiting sends would cost 20 times as much as sendMany. A promise per
 // record should cost 1.6 to 2 times as much. The best thread CPU time of several rounds is stable
 // even on a busy machine.
 test("many concurrent sends cost about as much as sendMany", async () => {

@@ -18,7 +18,7 @@ const outcome = {
   promoted: "p",
   full: "f",
   invalid: "i",
-  /** Version 1.0.0-rc.2 would report a new letter as a success, so this shares one. */
+  /** It shares a letter, because 1.0.0-rc.4 would report an unknown one as a success. */
   denied: "i",
 } as const;
 type Outcome = (typeof outcome)[keyof typeof outcome];

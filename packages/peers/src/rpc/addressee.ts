@@ -5,7 +5,7 @@ import type { NodeId } from "@sordini/base";
 // their IP addresses, it could stay connected to the wrong one forever. Each call therefore names
 // the node that it is meant for, and any other node closes the connection.
 
-/** The header with the result of `encodeAddressee`. A node of 1.0.0-rc.2 ignores it. */
+/** The header with the result of `encodeAddressee`. */
 export const addresseeHeader = "sordini-addressee";
 
 /** The node that a call is meant for. */

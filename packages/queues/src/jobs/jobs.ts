@@ -117,10 +117,7 @@ export class Jobs {
     return this.#options.calls.callLeader(changePartitionJob, request, internalTimeoutMs);
   }
 
-  /**
-   * The query comes from a record's headers, so a queue that does not exist is no error. Nor is an
-   * empty group id, which the SDK of 1.0.0-rc.2 sends in every redrive.
-   */
+  /** The query comes from a record's headers, so a queue that does not exist is no error. */
   async listHandled(query: LetterQuery, { caller }: Call): Promise<HandledOffsets | Failure> {
     const { groupId, letter } = query;
     if (Math.min(letter.partition, letter.offset) < 0) {

@@ -243,7 +243,7 @@ test("another queue passes over the copy of a job that is about to expire", () =
     expect(offsets).toEqual([0, 2]);
   }));
 
-test("the query with an empty group id, which a redrive of 1.0.0-rc.2 sends, is no error", () =>
+test("a query for the handled jobs of a queue that does not exist is no error", () =>
   withQueue({}, async ({ admin, queue, add, work }) => {
     await add("bad");
     await work();
