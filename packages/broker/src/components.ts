@@ -118,7 +118,7 @@ function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: Start
 
 /** Creates the coordinators, and the produce path that they call and that calls them. */
 function createCoordinators(options: BrokerOptions, shared: Shared, state: StartedState) {
-  const { clusterId, nodeId, replicationListener } = options.config;
+  const { clusterId, nodeId } = options.config;
   const { view, client, timers, sender } = shared;
   const producerIds = new ProducerIds({
     allocate: (timeoutMs) => client.submit({ kind: "allocateProducerIds", ...sender() }, timeoutMs),
@@ -128,7 +128,6 @@ function createCoordinators(options: BrokerOptions, shared: Shared, state: Start
   // The coordinator and the partitions call each other, so these callbacks refer to later lines.
   const router: PeerRouter = new PeerRouter({
     ...ports,
-    listener: replicationListener,
     identity: () => ({
       clusterId,
       brokerId: nodeId,
@@ -190,7 +189,7 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
 
 function createReplication(options: BrokerOptions, shared: Shared, state: StartedState) {
   const { config, peers, clock, timers, rng, log } = options;
-  const { clusterId, nodeId, incarnationId, replicationListener, selectsByRack } = config;
+  const { clusterId, nodeId, incarnationId, selectsByRack } = config;
   const { partitions, view, client } = shared;
   const { brokerEpoch } = state;
   const offsetsDelayMs = selectsByRack ? offsetsDelayForReadersMsMax : offsetsDelayMsMax;
@@ -206,7 +205,7 @@ function createReplication(options: BrokerOptions, shared: Shared, state: Starte
       nodeId,
       brokerEpoch,
       directoryIds: () => state.logs()?.directoryIds ?? [],
-      endpointOf: (leader) => view.peerEndpointOf(leader, replicationListener),
+      endpointOf: (leader) => view.peerEndpointOf(leader),
       partitions,
       throttle,
       peers,

@@ -6,8 +6,6 @@ import type { BrokerEndpoint } from "./records.ts";
 //
 //   CLIENTS://a:9092, INTER.BROKER://a:40123                       the default listener
 //   CLIENTS://a:9092, REPLICATION://a:9292, INTER.BROKER://a:9292  the listener REPLICATION
-//
-// This is an endpoint and not a field, because a controller of 1.0.0-rc.2 would drop a new field.
 
 /** Returns the endpoints that a broker registers if it serves other brokers on `listener`. */
 export function withPeerEndpoint(
@@ -23,17 +21,11 @@ export function withPeerEndpoint(
 /**
  * Returns the listener on which a registered broker serves other brokers, with its address.
  *
- * @param ownListener The caller's inter-broker listener. A broker of 1.0.0-rc.2 does not register
- *   a configured choice, and requires all brokers to make the same one. The result is undefined
- *   if such a broker lacks this listener.
+ * A stored registration of 1.0.0-rc.2 lacks the entry for a configured listener. The result is then
+ * undefined until the broker registers again, as it does at each start.
  */
-export function peerEndpointOf(
-  endpoints: readonly BrokerEndpoint[],
-  ownListener: string,
-): BrokerEndpoint | undefined {
+export function peerEndpointOf(endpoints: readonly BrokerEndpoint[]): BrokerEndpoint | undefined {
   const [previous, last] = [endpoints.at(-2), endpoints.at(-1)];
-  if (last?.listener !== internalListenerName) {
-    return endpoints.find(({ listener }) => listener === ownListener);
-  }
+  if (last?.listener !== internalListenerName) return undefined;
   return isSameEndpoint(last, previous) ? previous : last;
 }

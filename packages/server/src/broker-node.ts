@@ -186,7 +186,7 @@ function trackReadiness(options: BrokerNodeOptions, broker: () => Broker) {
     if (isServing) onReady();
   };
   const acceptance = watchPeers("broker", options, {
-    peers: () => liveBrokersOf(broker().metadata.image, options.config),
+    peers: () => liveBrokersOf(broker().metadata.image),
     onChecked: update,
   });
   const onFencing = (fenced: boolean): void => {

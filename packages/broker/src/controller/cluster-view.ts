@@ -307,9 +307,9 @@ export class ClusterView implements MetadataView {
     return endpoints?.find((endpoint) => endpoint.listener === listener);
   }
 
-  /** Returns where a broker serves other brokers. `ownListener` is where this broker does. */
-  peerEndpointOf(nodeId: NodeId, ownListener: string): BrokerEndpoint | undefined {
-    return peerEndpointOf(this.image.brokers.get(nodeId)?.endpoints ?? [], ownListener);
+  /** Returns where a broker serves other brokers. */
+  peerEndpointOf(nodeId: NodeId): BrokerEndpoint | undefined {
+    return peerEndpointOf(this.image.brokers.get(nodeId)?.endpoints ?? []);
   }
 
   /** Returns the error for a request about a partition that this broker does not lead. */

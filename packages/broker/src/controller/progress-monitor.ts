@@ -33,7 +33,6 @@ const noLatency: Latency = { sustainedMs: 0, peakMs: 0 };
 
 export interface ProgressMonitorOptions {
   readonly nodeId: NodeId;
-  readonly replicationListener: string;
   readonly view: { readonly image: Image };
   readonly peers: Pick<Peers, "ping">;
   readonly clock: Clock;
@@ -128,7 +127,7 @@ export class ProgressMonitor {
   }
 
   #updateLinks(): void {
-    const { view, nodeId, replicationListener } = this.#options;
+    const { view, nodeId } = this.#options;
     if (view.image.brokers === this.#brokers) return;
     this.#brokers = view.image.brokers;
     const live = brokersOf(view.image).filter(isLive);
@@ -139,7 +138,7 @@ export class ProgressMonitor {
     ];
     const links = new Map<BrokerEpoch, Link>();
     for (const { brokerId, brokerEpoch, endpoints } of peers) {
-      const endpoint = peerEndpointOf(endpoints, replicationListener);
+      const endpoint = peerEndpointOf(endpoints);
       if (endpoint === undefined) continue;
       const link = this.#links.get(brokerEpoch) ?? new Link(brokerId, endpoint, this.#options);
       links.set(brokerEpoch, link);

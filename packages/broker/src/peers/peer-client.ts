@@ -23,8 +23,6 @@ export interface PeerClientOptions {
   readonly nodeId: NodeId;
   readonly view: Pick<ClusterView, "clusterId" | "image" | "peerEndpointOf">;
   readonly peers: Pick<Peers, "openPeerStream">;
-  /** The name of this broker's inter-broker listener. */
-  readonly listener: string;
   readonly identity: () => Omit<BrokerHello, "toBrokerId">;
   readonly serveLocally: ServeRequest;
   readonly timers: Timers;
@@ -75,8 +73,8 @@ export class PeerClient {
   }
 
   #connect(brokerId: NodeId): Connection | null {
-    const { view, listener, identity } = this.#options;
-    const target = view.peerEndpointOf(brokerId, listener);
+    const { view, identity } = this.#options;
+    const target = view.peerEndpointOf(brokerId);
     if (this.#isStopped || target === undefined || !this.#isAvailable(brokerId)) return null;
     this.#lastStreamId += 1;
     const connection = new Connection({

@@ -72,10 +72,10 @@ export class PeerRouter {
   }
 
   #sendDirect(call: EncodedCall, { nodeId, timeoutMs, role = "broker" }: PeerTarget) {
-    const { nodeId: brokerId, view, active, listener, peers } = this.#options;
+    const { nodeId: brokerId, view, active, peers } = this.#options;
     const endpoint =
       role === "broker"
-        ? view.peerEndpointOf(nodeId, listener)
+        ? view.peerEndpointOf(nodeId)
         : active.voters.find((voter) => voter.nodeId === nodeId);
     if (endpoint === undefined) {
       return failure("BROKER_NOT_AVAILABLE", `Node ${nodeId} has no listener for other brokers`);

@@ -163,7 +163,9 @@ export class ReplicationReceiver {
     const { clusterId, nodeId, brokerEpoch, directoryIds, endpointOf, peers } = this.#options;
     this.#endpoint = endpointOf(this.leaderId);
     if (this.#endpoint === undefined) {
-      const reason = "The leader has not registered this broker's inter-broker listener";
+      const reason =
+        "The leader has registered no listener for other brokers. If it runs 1.0.0-rc.2, " +
+        "upgrade all nodes to 1.0.0-rc.4 first, or stop all nodes for the upgrade";
       this.#unreachable.onFailed(this.leaderId, undefined, reason);
     }
     if (this.#endpoint === undefined || brokerEpoch() < 0) {

@@ -17,7 +17,7 @@ export interface UserClientsOptions {
   readonly nodeId: NodeId;
   readonly metadata: { readonly image: Image };
   /** This broker's inter-broker listener, with the address that it is bound to. */
-  readonly listener: Endpoint & { readonly name: string; readonly advertised: Endpoint };
+  readonly listener: Endpoint & { readonly advertised: Endpoint };
   readonly channelTo: ChannelTo;
 }
 
@@ -62,10 +62,10 @@ export class UserClients {
    * addresses are shown to the user. Both kinds lead to the inter-broker listener.
    */
   readonly #routeTo = (address: Endpoint): Route | null => {
-    const { metadata, listener } = this.#options;
+    const { metadata } = this.#options;
     const isAddress = ({ host, port }: Endpoint) => host === address.host && port === address.port;
     const candidates = [...metadata.image.brokers.values()].flatMap((broker) => {
-      const endpoint = peerEndpointOf(broker.endpoints, listener.name);
+      const endpoint = peerEndpointOf(broker.endpoints);
       return endpoint && broker.endpoints.some(isAddress) ? [{ broker, endpoint }] : [];
     });
     // A fenced broker's registration may name an address that another broker has taken over.

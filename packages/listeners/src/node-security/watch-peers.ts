@@ -33,12 +33,11 @@ export function watchPeers(
 }
 
 /** Returns the inter-broker endpoints of the brokers that are in service. */
-export function liveBrokersOf(image: Image, { replicationListener }: ServerConfig): NodeAddress[] {
-  if (replicationListener === null) return [];
+export function liveBrokersOf(image: Image): NodeAddress[] {
   return brokersOf(image)
     .filter(isLive)
     .flatMap(({ brokerId, endpoints }) => {
-      const endpoint = peerEndpointOf(endpoints, replicationListener);
+      const endpoint = peerEndpointOf(endpoints);
       return endpoint === undefined ? [] : [{ ...endpoint, nodeId: brokerId }];
     });
 }
