@@ -72,8 +72,8 @@ describe("a failing disk (I26)", () => {
     },
   );
 
-  // A checkpoint recorded a pending truncation, and later ones kept it because the log was not
-  // dirty. Recovery then truncated the records that had been appended since.
+  // Later checkpoints must drop a recorded pending truncation, even if the log is not dirty.
+  // Recovery would otherwise truncate the records that have been appended since.
   test.each(["truncate", "reset"])(
     "a checkpointed %s is not repeated by recovery",
     async (kind) => {
