@@ -19,9 +19,11 @@ const retryMsMax = 5 * 60_000;
 
 /**
  * Sends requests to the broker that coordinates the scheduled records of one topic, and retries
- * them for requestTimeoutMs. On Apache Kafka, they reject with UNSUPPORTED_VERSION.
+ * them, by default for requestTimeoutMs. On Apache Kafka, they reject with UNSUPPORTED_VERSION.
  */
 export class SchedulerRoute {
+  /** Why the current request is being retried, or null if it is not. */
+  lastError: SordiniError | null = null;
   readonly #context: LeadersContext;
   readonly #topic: string;
   #coordinator: Address | undefined;
@@ -32,14 +34,14 @@ export class SchedulerRoute {
   }
 
   /** Sends AlterSchedule. The coordinator recognizes a retry by its sequence number. */
-  alter(request: Omit<Body<typeof alterSchedule>, "timeoutMs">) {
+  alter(request: Omit<Body<typeof alterSchedule>, "timeoutMs">, retryMs?: number) {
     const { connections, requestTimeoutMs } = this.#context.brokers;
     return this.#retry((address, leftMs) => {
       // The other half is for a second attempt, in case the connection was dropped silently.
       const timeoutMs = Math.min(leftMs, requestTimeoutMs / 2);
       const body = { ...request, timeoutMs: Math.ceil(timeoutMs * 0.8) };
       return connections.request(address, { api: alterSchedule, body, timeoutMs });
-    });
+    }, retryMs);
   }
 
   /** Counts the topic's scheduled records. */
@@ -52,11 +54,14 @@ export class SchedulerRoute {
     return this.#context.brokers.connections.request(address, request);
   };
 
-  async #retry<R extends Routed>(send: Send<R>): Promise<R> {
+  async #retry<R extends Routed>(send: Send<R>, retryMs?: number): Promise<R> {
     const { brokers, runtime, signal, wait, topicTimeoutMs } = this.#context;
-    const { isSordini } = await abortable(brokers.capabilities(), signal);
+    const timeoutMs = Math.min(retryMs ?? brokers.callTimeoutMs(this.#context), retryMsMax);
+    const onFailed = (error: SordiniError): void => void (this.lastError = error);
+    const { isSordini } = await retryCall(this.#context, { timeoutMs, onRetry: onFailed }, () =>
+      abortable(brokers.capabilities(), signal),
+    );
     if (!isSordini) throw needsSordini("A job with a delay, an id or a cron expression");
-    const timeoutMs = Math.min(brokers.callTimeoutMs(this.#context), retryMsMax);
     // Unlike the deadline, this limit also counts the time in which the process was frozen.
     const endMs = runtime.clock.monotonicMs() + retryMsMax;
     let topicEndMs: number | undefined;
@@ -67,12 +72,13 @@ export class SchedulerRoute {
         topicEndMs ??= nowMs + topicTimeoutMs;
         if (nowMs >= topicEndMs) throw error;
       }
+      onFailed(error);
       wait?.failed(error);
       if (this.#coordinator === undefined) brokers.rotate();
     };
     return retryCall(this.#context, { timeoutMs, onRetry }, (deadline) =>
       abortable(this.#attempt(send, deadline), signal),
-    );
+    ).finally(() => (this.lastError = null));
   }
 
   async #attempt<R extends Routed>(send: Send<R>, deadline: Deadline): Promise<R> {

@@ -14,7 +14,7 @@ import { Wait, WaitReporter } from "../retries/wait-reporter.ts";
 import { abortable } from "../retries/waiting.ts";
 import type { QueueContext } from "./context.ts";
 import { toNewJob } from "./job.ts";
-import type { ScheduledRecords } from "./scheduled.ts";
+import type { CallOptions, ScheduledRecords } from "./scheduled.ts";
 
 export interface DelayedJobsContext extends QueueContext {
   readonly deliveryTimeoutMs: number;
@@ -71,7 +71,7 @@ export class DelayedJobs {
       const framing = (this.#framing ??= preparations.framingOf(topic));
       if (framing?.isReady === false) this.#preparing ??= this.#holdCalls(this.#prepare(framing));
       if (origin && !metadata.topic(topic.name)) this.#preparing = this.#holdCalls(this.#lookUp());
-      const { isDuplicate } = await this.#call((scheduled, isAbandoned) => {
+      const { isDuplicate } = await this.#call((scheduled, call) => {
         // The ticks of a repeating job do not belong to the trace of the call that has created it.
         const traced = trace && cron === undefined ? trace.withAddedHeaders(content) : content;
         const { key, value, headers: framed } = framing?.apply(traced) ?? traced;
@@ -82,7 +82,7 @@ export class DelayedJobs {
           ? forwardedPartitionOf(origin, { key, partitionCount })
           : target.partition;
         const job = { ...target, partition, key, value, headers };
-        return scheduled.schedule(job, { signal, isAbandoned });
+        return scheduled.schedule(job, { ...call, signal });
       });
       trace?.end({});
       return { id, isDuplicate };
@@ -110,7 +110,7 @@ export class DelayedJobs {
   }
 
   cancel(id: string, { signal }: SendOptions): Promise<boolean> {
-    return this.#call((scheduled, isAbandoned) => scheduled.cancel(id, { signal, isAbandoned }));
+    return this.#call((scheduled, call) => scheduled.cancel(id, { ...call, signal }));
   }
 
   /** Fails the calls that are still pending. */
@@ -119,20 +119,22 @@ export class DelayedJobs {
   }
 
   /** Runs a call after the serdes are prepared, within the deadline that a send has. */
-  async #call<T>(
-    send: (to: ScheduledRecords, isAbandoned: () => boolean) => Promise<T>,
-  ): Promise<T> {
+  async #call<T>(send: (to: ScheduledRecords, call: CallOptions) => Promise<T>): Promise<T> {
     const { runtime, deliveryTimeoutMs, scheduledRecords, topic } = this.#context;
     const { signal } = this.#closed;
     const scheduled = (this.#scheduled ??= scheduledRecords());
     let isExpired = false;
-    const start = (): Promise<T> => send(scheduled, () => isExpired || signal.aborted);
+    const isAbandoned = (): boolean => isExpired || signal.aborted;
+    const endMs = runtime.clock.monotonicMs() + deliveryTimeoutMs;
+    const start = (): Promise<T> => send(scheduled, { isAbandoned, endMs });
     const result = this.#preparing === null ? start() : this.#preparing.then(start);
     const { promise, resolve, reject } = Promise.withResolvers<T>();
     const deadline = new Deadline(runtime, deliveryTimeoutMs, () => {
       isExpired = true;
-      const message = `Not acknowledged within ${deliveryTimeoutMs} ms`;
-      reject(new TimeoutError(message, { topic: topic.name }));
+      const cause = scheduled.lastError ?? undefined;
+      const reason = cause === undefined ? "" : `: ${cause.message}`;
+      const message = `Not acknowledged within ${deliveryTimeoutMs} ms${reason}`;
+      reject(new TimeoutError(message, { topic: topic.name, cause }));
     });
     result.then(resolve, reject);
     return abortable(promise, signal).finally(() => deadline.cancel());

@@ -4,8 +4,8 @@ import type { alterSchedule } from "@sordini/wire";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { SchedulerRoute } from "../cluster/scheduler-route.ts";
 import type { Body, Response } from "../connection/request.ts";
-import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
-import { abortable, inSeconds } from "../retries/waiting.ts";
+import { errorOf, SordiniError } from "../errors.ts";
+import { abortable } from "../retries/waiting.ts";
 
 /** A serialized record. Its bytes must not change until `schedule` has settled. */
 export interface RecordToSchedule {
@@ -24,11 +24,13 @@ export interface RecordToSchedule {
   readonly headers?: readonly { readonly key: string; readonly value: RecordBytes }[] | undefined;
 }
 
-interface CallOptions {
+export interface CallOptions {
   /** Rejects the call at once. A change that has already been sent may still take effect. */
   readonly signal?: AbortSignal | undefined;
   /** Whether the caller has stopped waiting. An unsent change is then dropped without a result. */
   readonly isAbandoned?: (() => boolean) | undefined;
+  /** The monotonic time until which the caller waits. The request is retried until then. */
+  readonly endMs?: Millis | undefined;
 }
 
 type Change = Body<typeof alterSchedule>["changes"][number];
@@ -37,7 +39,6 @@ type Result = Response<typeof alterSchedule>["results"][number];
 interface Waiting extends CallOptions {
   readonly change: Change;
   readonly sizeBytes: number;
-  readonly queuedMs: Millis;
   readonly resolve: (result: Result) => void;
   readonly reject: (reason: unknown) => void;
 }
@@ -74,6 +75,11 @@ export class ScheduledRecords {
     return !this.#isSending;
   }
 
+  /** Why the current request is being retried, or null if it is not. */
+  get lastError(): SordiniError | null {
+    return this.#route.lastError;
+  }
+
   /** Schedules a record durably, unless it is a duplicate. */
   async schedule(record: RecordToSchedule, options: CallOptions = {}): Promise<Result> {
     const { id, atMs, delayMs = 0, partition = -1, key = null, value, headers = [] } = record;
@@ -104,7 +110,8 @@ export class ScheduledRecords {
     return (await this.#enqueue({ id, action: "cancel" }, options)).isRemoved;
   }
 
-  #enqueue(change: Change, { signal, isAbandoned }: CallOptions): Promise<Result> {
+  #enqueue(change: Change, options: CallOptions): Promise<Result> {
+    const { signal } = options;
     signal?.throwIfAborted();
     if (this.#waitingBytes >= waitingBytesMax) {
       throw new SordiniError(
@@ -116,8 +123,7 @@ export class ScheduledRecords {
     }
     const { promise, resolve, reject } = Promise.withResolvers<Result>();
     const sizeBytes = sizeOf(change);
-    const queuedMs = this.#context.runtime.clock.monotonicMs();
-    this.#waiting.push({ change, sizeBytes, queuedMs, signal, isAbandoned, resolve, reject });
+    this.#waiting.push({ ...options, change, sizeBytes, resolve, reject });
     this.#waitingBytes += sizeBytes;
     if (!this.#isSending) void this.#sendAll();
     return signal === undefined ? promise : abortable(promise, signal);
@@ -129,7 +135,8 @@ export class ScheduledRecords {
       // The calls that the previous response has triggered join the next request.
       await new Promise<void>((resolve) => this.#context.runtime.timers.soon(resolve));
       const calls = this.#takeCalls();
-      if (calls.length > 0) await this.#send(calls).catch((error) => this.#fail(calls, error));
+      if (calls.length === 0) continue;
+      await this.#send(calls).catch((error) => calls.forEach(({ reject }) => reject(error)));
     } while (this.#waiting.length > 0);
     this.#isSending = false;
   }
@@ -151,26 +158,15 @@ export class ScheduledRecords {
     const topic = this.#topic;
     const changes = calls.map(({ change }) => change);
     const request = { topic, writerId: this.#writerId, sequence: this.#sequence++, changes };
-    const { results } = await this.#route.alter(request);
+    const { runtime, brokers } = this.#context;
+    const lastEndMs = Math.max(...calls.map(({ endMs = 0 }) => endMs));
+    const retryMs = Math.max(brokers.requestTimeoutMs, lastEndMs - runtime.clock.monotonicMs());
+    const { results } = await this.#route.alter(request, retryMs);
     calls.forEach(({ resolve, reject }, i) => {
       const result = results[i];
       if (result?.errorCode === 0) resolve(result);
       else reject(errorOf(result?.errorCode ?? -1, result?.errorMessage, { topic }));
     });
-  }
-
-  /**
-   * Rejects the calls of a failed request. After a retriable error, it also rejects the queued
-   * calls that have waited too long, so that their timeouts do not add up.
-   */
-  #fail(calls: readonly Waiting[], cause: unknown): void {
-    for (const { reject } of calls) reject(cause);
-    if (!(cause instanceof SordiniError && cause.retriable)) return;
-    const { runtime, brokers } = this.#context;
-    const cutoffMs = runtime.clock.monotonicMs() - brokers.requestTimeoutMs;
-    const message = `Not sent within ${inSeconds(brokers.requestTimeoutMs)}: ${cause.message}`;
-    const error = new TimeoutError(message, { topic: this.#topic, cause });
-    while ((this.#waiting.first?.queuedMs ?? Infinity) <= cutoffMs) this.#shift().reject(error);
   }
 
   #shift(): Waiting {

@@ -192,6 +192,36 @@ test("a job repeats once for each tick, once after an outage, and not after canc
   await expect(run(queue.repeat({ value: "" }, { id: "r", cron: "x" }))).rejects.toThrow("five");
 });
 
+test("delayed calls wait through an outage for deliveryTimeoutMs, as a send does", async () => {
+  const { small, process, queue, run, values, coordinator } = await start(single);
+  await run(queue.add({ value: "cancelled" }, { id: "a", ...tomorrow }));
+  const node = coordinator();
+  node.kill();
+  const neverConnected = createSdk(small.cluster, process, { worksWithKafka: true }).queue("jobs");
+  const calls = Promise.allSettled([
+    queue.cancel("a"),
+    neverConnected.add({ value: "first" }, { delayMs: 1 }),
+    process.sleep(1_000).then(() => queue.add({ value: "queued" }, { delayMs: 1 })),
+  ]);
+  await small.pass(100_000);
+  node.start();
+  const added = { status: "fulfilled", value: { isDuplicate: false } };
+  expect(await run(calls)).toMatchObject([{ value: true }, added, added]);
+  await small.pass(1_000);
+  expect((await values()).map(String).toSorted()).toEqual(["first", "queued"]);
+});
+
+test("a delayed call that times out names the last error", async () => {
+  const { small, sdk, run, coordinator } = await start(single);
+  const queue = sdk.queue("jobs", { producer: { deliveryTimeoutMs: 45_000 } });
+  await run(queue.cancel("a"));
+  coordinator().kill();
+  const calls = Promise.allSettled([queue.cancel("a"), queue.cancel("b")]);
+  await small.pass(45_100);
+  const reason = { name: "TimeoutError", message: expect.stringMatching(/within 45000 ms: \w/) };
+  expect(await run(calls)).toMatchObject([{ reason }, { reason }]);
+});
+
 test("on Apache Kafka, a delay fails with a clear error", async () => {
   const { queue, run } = await start({ ...single, looksLikeKafka3: true });
   await expect(run(queue.add({ value: "v" }, tomorrow))).rejects.toMatchObject({
