@@ -20,6 +20,16 @@ export class ClusterView {
     return (await this.#admin.describeQuorum()).leaderId;
   }
 
+  async compactedTopicIds(): Promise<string[]> {
+    const topics = await this.#admin.listTopics();
+    const resources = topics.map(({ name }) => ({ type: "topic", name }) as const);
+    const described = await this.#admin.describeConfigs(resources);
+    return topics.flatMap(({ topicId }, index) => {
+      const policy = described[index]?.entries.find(({ key }) => key === "cleanup.policy");
+      return policy?.value?.includes("compact") ? topicId : [];
+    });
+  }
+
   /** Waits until `count` controllers are voters and have caught up. Throws after `maxMs`. */
   async untilAllVote({ count, maxMs }: { count: number; maxMs: number }): Promise<void> {
     await untilWithRetries(

@@ -13,13 +13,19 @@ export interface Convergence {
   readonly differences: readonly string[];
 }
 
+/** Selects partitions by the names of their directories. */
+type Filter = (name: string) => boolean;
+
 /**
- * Compares the logs of stopped nodes byte by byte (I20). Once the load has stopped and the ISRs are
+ * Compares the logs of the nodes byte by byte (I20). Once the load has stopped and the ISRs are
  * full, nothing is above the high watermark, so the logs must be identical. Segment boundaries may
  * differ between replicas.
  */
-export function compareReplicas(dataDirectories: readonly string[]): Convergence {
-  const names = new Set(dataDirectories.flatMap(partitionDirectories));
+export function compareReplicas(
+  dataDirectories: readonly string[],
+  isCompared: Filter = () => true,
+): Convergence {
+  const names = new Set(dataDirectories.flatMap(partitionDirectories).filter(isCompared));
   const differences: string[] = [];
   let bytes = 0;
   for (const name of [...names].toSorted()) {
@@ -33,32 +39,54 @@ export function compareReplicas(dataDirectories: readonly string[]): Convergence
   return { partitions: names.size, bytes, differences };
 }
 
-/** Gives the scrubbers up to `timeoutMs`, stops the cluster, and compares its replicas. */
+/**
+ * Gives the scrubbers up to `timeoutMs`, stops the cluster, and compares its replicas.
+ *
+ * Compacted topics are compared before the stop, because they include those of the coordinators,
+ * which append to them when a stop moves a leader. A log that has been cleaned is left out, because
+ * each replica cleans in its own time.
+ */
 export async function stopAndCompare(
   cluster: Pick<Cluster, "nodes" | "stop">,
-  timeoutMs: number,
+  { timeoutMs, compactedIds }: { timeoutMs: number; compactedIds: readonly string[] },
 ): Promise<Convergence> {
   const directories = cluster.nodes.map(({ dataDirectory }) => dataDirectory);
-  await awaitRepairs(directories, timeoutMs);
+  const isPlain: Filter = (name) => !compactedIds.some((topicId) => name.startsWith(topicId));
+  const isUncleaned: Filter = (name) =>
+    !isPlain(name) && !directories.some((directory) => wasCleaned(join(directory, name)));
+  await untilEqual(() => compareReplicas(directories, isPlain), timeoutMs);
+  const compacted = await untilEqual(() => compareReplicas(directories, isUncleaned), timeoutMs);
   await cluster.stop();
-  return compareReplicas(directories);
+  const plain = compareReplicas(directories, isPlain);
+  return {
+    partitions: plain.partitions + compacted.partitions,
+    bytes: plain.bytes + compacted.bytes,
+    differences: [...plain.differences, ...compacted.differences],
+  };
 }
 
 /**
- * Waits until the logs of running nodes are equal, or for `timeoutMs`. A corrupt replica stays in
- * sync until the scrubber reaches it. Only `compareReplicas` after the stop gives the verdict.
+ * Repeats a comparison of running nodes until their logs are equal, or for `timeoutMs`. A corrupt
+ * replica stays in sync until the scrubber reaches it.
  */
-async function awaitRepairs(dataDirectories: readonly string[], timeoutMs: number) {
+async function untilEqual(compare: () => Convergence, timeoutMs: number): Promise<Convergence> {
   const deadlineMs = performance.now() + timeoutMs;
   while (performance.now() < deadlineMs) {
     try {
-      if (compareReplicas(dataDirectories).differences.length === 0) return;
+      const result = compare();
+      if (result.differences.length === 0) return result;
     } catch (error) {
       // A repair may replace a segment during the comparison.
       if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
     }
     await sleep(500);
   }
+  return compare();
+}
+
+/** The name of a cleaned segment includes its generation. */
+function wasCleaned(directory: string): boolean {
+  return segmentsOf(directory).some((path) => /\d{20}\.\d+\.log$/.test(path));
 }
 
 function partitionDirectories(directory: string): string[] {

@@ -44,8 +44,9 @@ export interface EpisodeOutcome {
 }
 
 /** This is below `replica.lag.time.max.ms`, so that an ISR shrink cannot pass as a recovery. */
-const recoveryMsMax = 8_000;
-const failoverMsMax = 30_000;
+export const recoveryMsMax = 8_000;
+/** A slower recovery fails the run too, but only one beyond this limit ends it early. */
+const waitMsMax = 30_000;
 const rejoinMsMax = 60_000;
 
 /** Runs episodes: injects the overlapping faults, heals them, and waits for full recovery. */
@@ -130,7 +131,7 @@ export class EpisodeRunner {
     this.#note(prepared.text);
     const injected = await settled(async () => {
       await prepared.inject();
-      if (prepared.awaitsFailover) await this.#recovered(recovery, prepared.text, failoverMsMax);
+      if (prepared.awaitsFailover) await this.#recovered(recovery, prepared.text);
     });
     if (injected.error === null) await sleep(holdMs);
     const healed = await settled(() => prepared.heal());
@@ -149,12 +150,12 @@ export class EpisodeRunner {
     };
   }
 
-  async #recovered(recovery: Recovery, after: string, maxMs = recoveryMsMax): Promise<number> {
-    const ms = await recovery.within(maxMs);
+  async #recovered(recovery: Recovery, after: string): Promise<number> {
+    const ms = await recovery.within(waitMsMax);
     if (ms !== null) return ms;
     const { lastFailure } = this.#parts.load;
     throw new Error(
-      `Partitions ${recovery.waiting.join(",")} accepted no writes within ${maxMs} ms ` +
+      `Partitions ${recovery.waiting.join(",")} accepted no writes within ${waitMsMax} ms ` +
         `after: ${after}${lastFailure === "" ? "" : ` (${lastFailure})`}`,
     );
   }

@@ -148,7 +148,8 @@ async function finish(scenario: Scenario, context: RunContext, tail: TailReader)
       // This waits for the repair of any corrupt replica that the readers found.
       await clusterView.untilAllInSync(inSyncMsMax);
       const remaining = { nodes: environment.nodes, stop: () => cluster.stop() };
-      convergence = await stopAndCompare(remaining, inSyncMsMax);
+      const compactedIds = await clusterView.compactedTopicIds();
+      convergence = await stopAndCompare(remaining, { timeoutMs: inSyncMsMax, compactedIds });
     });
   }
   return { readError, verdicts, convergence };

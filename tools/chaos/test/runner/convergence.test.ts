@@ -1,8 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { NodeProcess } from "@sordini/testing";
 import { afterAll, expect, test } from "vitest";
-import { compareReplicas } from "../../src/runner/convergence.ts";
+import { compareReplicas, stopAndCompare } from "../../src/runner/convergence.ts";
 
 const root = mkdtempSync(join(tmpdir(), "sordini-convergence-"));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -59,4 +60,21 @@ test("a missing replica is reported as a difference", () => {
   const empty = join(root, "empty");
   mkdirSync(empty);
   expect(compareReplicas([empty, replica(bytes(10))]).differences).toHaveLength(1);
+});
+
+test.each([
+  { compactedIds: [topic], file: "0.log", isAtStop: true, differences: 0 },
+  { compactedIds: [topic], file: "0.1.log", isAtStop: false, differences: 0 },
+  { compactedIds: [topic], file: "0.log", isAtStop: false, differences: 1 },
+  { compactedIds: [], file: "0.log", isAtStop: true, differences: 1 },
+  { compactedIds: [], file: "0.1.log", isAtStop: false, differences: 1 },
+])("only compacted logs may differ, by a stop or a cleaning: %j", async (each) => {
+  const directories = [replica(bytes(10)), replica(bytes(10))];
+  const path = join(directories[0] ?? "", `${topic}-0`, "0".repeat(19) + each.file);
+  const append = async () => appendFileSync(path, "x");
+  if (!each.isAtStop) await append();
+  const nodes = directories.map((dataDirectory) => ({ dataDirectory }) as NodeProcess);
+  const cluster = { nodes, stop: each.isAtStop ? append : () => Promise.resolve() };
+  const { differences } = await stopAndCompare(cluster, { ...each, timeoutMs: 0 });
+  expect(differences).toHaveLength(each.differences);
 });

@@ -64,6 +64,11 @@ test.each<[string, Partial<RunOutcome>, string]>([
     "a fault had no effect: kill -9 node 1 (a leader): it was down",
   ],
   [
+    "a slow recovery",
+    { episodes: [{ label: "kill", faults: [], afterHealMs: 8001, rejoinMs: 9000 }] },
+    "writes resumed only 8001 ms after kill was healed",
+  ],
+  [
     "a violation of a workload",
     { verdicts: [{ figures: {}, rows: [], violations: ["a job was lost"] }] },
     "a job was lost",
