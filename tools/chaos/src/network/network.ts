@@ -87,14 +87,14 @@ export class Network {
   async #routeOf(socket: Socket, nodeId: number): Promise<Route | null> {
     const { remotePort, localPort } = socket;
     if (remotePort === undefined || localPort === undefined) return null;
-    const children = await childProcessIds();
+    const children = childProcessIds();
     const nodes = this.#cluster?.nodes ?? [];
     const nodeIds = new Map(nodes.map((node) => [node.pid, node.nodeId]));
     const processIds = [...nodeIds.keys()].filter((pid) => pid !== undefined);
     const ports = { localPort: remotePort, remotePort: localPort };
     // The processes of a workload come first, because they have far fewer files to search.
     const clientIds = [...children.filter((pid) => !nodeIds.has(pid)), process.pid];
-    const owner = await socketOwner(ports, [...clientIds, ...processIds]);
+    const owner = socketOwner(ports, [...clientIds, ...processIds]);
     if (owner === undefined) return null;
     const source = nodeIds.get(owner) ?? clients;
     return {

@@ -1,4 +1,4 @@
-import { readdir, readFile, readlink } from "node:fs/promises";
+import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 
 // Finds the process at the other end of a local connection. On Linux, /proc/net/tcp gives the
 // socket's inode, and /proc/PID/fd lists the sockets of a process.
@@ -6,6 +6,9 @@ import { readdir, readFile, readlink } from "node:fs/promises";
 // The proxy needs this because a broker advertises the same address to all its peers, and blocking
 // the link between two nodes must not affect a third. A separate address per source would work only
 // for controllers.
+//
+// The calls are synchronous, because hundreds of round trips through the thread pool would delay
+// each connection on a busy machine.
 
 const stateEstablished = "01";
 
@@ -19,21 +22,21 @@ export interface ConnectionPorts {
  * Returns the process among `processIds` that owns the socket of an IPv4 loopback connection.
  * Returns undefined if none does, or if the connection has closed.
  */
-export async function socketOwner(
+export function socketOwner(
   ports: ConnectionPorts,
   processIds: Iterable<number>,
-): Promise<number | undefined> {
-  const inode = socketInode(await readFile("/proc/net/tcp", "latin1"), ports);
+): number | undefined {
+  const inode = socketInode(readFileSync("/proc/net/tcp", "latin1"), ports);
   if (inode === undefined) return undefined;
   for (const processId of processIds) {
-    if (await holdsSocket(processId, inode)) return processId;
+    if (holdsSocket(processId, inode)) return processId;
   }
   return undefined;
 }
 
 /** Returns the processes that this process's main thread has spawned and not yet reaped. */
-export async function childProcessIds(): Promise<number[]> {
-  const text = await readFile(`/proc/self/task/${process.pid}/children`, "latin1");
+export function childProcessIds(): number[] {
+  const text = readFileSync(`/proc/self/task/${process.pid}/children`, "latin1");
   return (text.match(/\d+/g) ?? []).map(Number);
 }
 
@@ -54,21 +57,20 @@ function hexPort(port: number): string {
   return port.toString(16).toUpperCase().padStart(4, "0");
 }
 
-async function holdsSocket(processId: number, inode: string): Promise<boolean> {
+function holdsSocket(processId: number, inode: string): boolean {
   const directory = `/proc/${processId}/fd`;
   try {
-    const names = await readdir(directory);
-    const targets = await Promise.all(names.map((name) => linkTarget(`${directory}/${name}`)));
-    return targets.includes(`socket:[${inode}]`);
+    const target = `socket:[${inode}]`;
+    return readdirSync(directory).some((name) => linkTarget(`${directory}/${name}`) === target);
   } catch {
     return false; // The process has exited, so it has no sockets.
   }
 }
 
 /** Returns the target of a symbolic link, or an empty string if the file has been closed. */
-async function linkTarget(path: string): Promise<string> {
+function linkTarget(path: string): string {
   try {
-    return await readlink(path);
+    return readlinkSync(path);
   } catch {
     return "";
   }

@@ -31,14 +31,14 @@ test.skipIf(process.platform !== "linux")("the owner of a real connection is fou
   const socket = connect({ host: "127.0.0.1", port });
   await once(socket, "connect");
   const ports = { localPort: socket.localPort as number, remotePort: port };
-  expect(await socketOwner(ports, [1 << 29, process.pid])).toBe(process.pid);
-  expect(await socketOwner(ports, [1 << 29])).toBeUndefined();
+  expect(socketOwner(ports, [1 << 29, process.pid])).toBe(process.pid);
+  expect(socketOwner(ports, [1 << 29])).toBeUndefined();
   socket.destroy();
   server.close();
 });
 
-test.skipIf(process.platform !== "linux")("a spawned client is among the children", async () => {
+test.skipIf(process.platform !== "linux")("a spawned client is among the children", () => {
   const child = spawn("cat");
-  expect(await childProcessIds()).toContain(child.pid);
+  expect(childProcessIds()).toContain(child.pid);
   child.kill();
 });
