@@ -45,7 +45,12 @@ export class QueueWorkload implements AsyncDisposable {
   async untilProgress(): Promise<void> {
     const { added } = this.#load;
     const addedBefore = added.length;
-    const deadBefore = (await this.#queue.counts()).dead;
+    let deadBefore = 0;
+    // The old SDK waits only about 2 s for a count, which a restarted broker can exceed.
+    await this.#context.until("the dead jobs are counted", async () => {
+      deadBefore = (await this.#queue.counts()).dead;
+      return true;
+    });
     for (const wanted of ["immediate", "delayed"]) {
       await this.#context.until(`another ${wanted} job is done`, () => {
         const jobs = added.slice(addedBefore).filter(({ kind }) => kind === wanted);
