@@ -8,7 +8,7 @@ import {
   TcpProxy,
 } from "@sordini/testing/proxies";
 import type { Machine } from "../disks/machine.ts";
-import { childProcessIds, socketOwner } from "./socket-owner.ts";
+import { childProcessIds, SocketOwners } from "./socket-owner.ts";
 
 /** The pseudo node id of every process that is not a node: producers, readers and the nemesis. */
 export const clients = 0;
@@ -30,6 +30,7 @@ export class Network {
   readonly #links = new Map<string, Link>();
   /** The conditions of the faults in progress, oldest first. */
   readonly #imposed = new Set<{ links: Link[]; conditions: Partial<LinkConditions> }>();
+  readonly #owners = new SocketOwners();
   #cluster: { readonly nodes: readonly Machine[] } | null = null;
 
   /** Creates the proxy for one listener. Pass this function to `createCluster`. */
@@ -94,7 +95,7 @@ export class Network {
     const ports = { localPort: remotePort, remotePort: localPort };
     // The processes of a workload come first, because they have far fewer files to search.
     const clientIds = [...children.filter((pid) => !nodeIds.has(pid)), process.pid];
-    const owner = socketOwner(ports, [...clientIds, ...processIds]);
+    const owner = this.#owners.find(ports, [...clientIds, ...processIds]);
     if (owner === undefined) return null;
     const source = nodeIds.get(owner) ?? clients;
     return {

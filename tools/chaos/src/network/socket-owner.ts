@@ -11,6 +11,8 @@ import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 // each connection on a busy machine.
 
 const stateEstablished = "01";
+/** The kernel does not reuse a pair of ports within this time. */
+const tableAgeMsMax = 1000;
 
 export interface ConnectionPorts {
   /** The port of the socket whose owner is being looked up. */
@@ -19,19 +21,35 @@ export interface ConnectionPorts {
 }
 
 /**
- * Returns the process among `processIds` that owns the socket of an IPv4 loopback connection.
- * Returns undefined if none does, or if the connection has closed.
+ * Finds the owners of sockets. After a restart, hundreds of connections wait to be accepted, so one
+ * reading of /proc serves all connections that it lists.
  */
-export function socketOwner(
-  ports: ConnectionPorts,
-  processIds: Iterable<number>,
-): number | undefined {
-  const inode = socketInode(readFileSync("/proc/net/tcp", "latin1"), ports);
-  if (inode === undefined) return undefined;
-  for (const processId of processIds) {
-    if (holdsSocket(processId, inode)) return processId;
+export class SocketOwners {
+  #table = "";
+  #readAtMs = 0;
+  /** The targets of each process's descriptors, which are read after the table. */
+  readonly #files = new Map<number, ReadonlySet<string>>();
+
+  /**
+   * Returns the process among `processIds` that owns the socket of an IPv4 loopback connection.
+   * Returns undefined if none does, or if the connection had closed.
+   */
+  find(ports: ConnectionPorts, processIds: readonly number[]): number | undefined {
+    const isRecent = performance.now() - this.#readAtMs < tableAgeMsMax;
+    const known = isRecent ? socketInode(this.#table, ports) : undefined;
+    const inode = known ?? socketInode(this.#readTable(), ports);
+    if (inode === undefined) return undefined;
+    return processIds.find((processId) =>
+      this.#files.getOrInsertComputed(processId, filesOf).has(`socket:[${inode}]`),
+    );
   }
-  return undefined;
+
+  #readTable(): string {
+    this.#table = readFileSync("/proc/net/tcp", "latin1");
+    this.#readAtMs = performance.now();
+    this.#files.clear();
+    return this.#table;
+  }
 }
 
 /** Returns the processes that this process's main thread has spawned and not yet reaped. */
@@ -45,6 +63,7 @@ export function socketInode(table: string, ports: ConnectionPorts): string | und
   const local = `:${hexPort(ports.localPort)}`;
   const remote = `:${hexPort(ports.remotePort)}`;
   for (const line of table.split("\n").slice(1)) {
+    if (!line.includes(local)) continue;
     const fields = line.trim().split(/\s+/);
     const [, from, to, state] = fields;
     if (state !== stateEstablished) continue;
@@ -57,13 +76,12 @@ function hexPort(port: number): string {
   return port.toString(16).toUpperCase().padStart(4, "0");
 }
 
-function holdsSocket(processId: number, inode: string): boolean {
+function filesOf(processId: number): ReadonlySet<string> {
   const directory = `/proc/${processId}/fd`;
   try {
-    const target = `socket:[${inode}]`;
-    return readdirSync(directory).some((name) => linkTarget(`${directory}/${name}`) === target);
+    return new Set(readdirSync(directory).map((name) => linkTarget(`${directory}/${name}`)));
   } catch {
-    return false; // The process has exited, so it has no sockets.
+    return new Set(); // The process has exited, so it has no sockets.
   }
 }
 

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { expect, test } from "vitest";
-import { childProcessIds, socketInode, socketOwner } from "../../src/network/socket-owner.ts";
+import { childProcessIds, SocketOwners, socketInode } from "../../src/network/socket-owner.ts";
 
 const rest = "00000000:00000000 00:00000000 00000000 0 0";
 const table = [
@@ -31,8 +31,14 @@ test.skipIf(process.platform !== "linux")("the owner of a real connection is fou
   const socket = connect({ host: "127.0.0.1", port });
   await once(socket, "connect");
   const ports = { localPort: socket.localPort as number, remotePort: port };
-  expect(socketOwner(ports, [1 << 29, process.pid])).toBe(process.pid);
-  expect(socketOwner(ports, [1 << 29])).toBeUndefined();
+  const owners = new SocketOwners();
+  expect(owners.find(ports, [1 << 29, process.pid])).toBe(process.pid);
+  expect(owners.find(ports, [1 << 29])).toBeUndefined();
+  const later = connect({ host: "127.0.0.1", port });
+  await once(later, "connect");
+  const laterPorts = { ...ports, localPort: later.localPort as number };
+  expect(owners.find(laterPorts, [process.pid])).toBe(process.pid);
+  later.destroy();
   socket.destroy();
   server.close();
 });
