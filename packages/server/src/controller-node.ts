@@ -78,6 +78,8 @@ export interface ControllerNodeOptions {
   readonly quarantine: NodeQuarantine;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
+  /** Called instead of `onFailed` if the disk is full, because space may be freed. */
+  readonly onWantsRestart: (reason: string) => void;
 }
 
 /** The controller role of this process: Raft store, transport, controller and its listeners. */
@@ -321,7 +323,7 @@ interface ControllerParts {
 }
 
 function createController(
-  { config, rng, log, events, onFailed }: ControllerNodeOptions,
+  { config, rng, log, events, onFailed, onWantsRestart }: ControllerNodeOptions,
   { opened, transport, initialUsers }: ControllerParts,
 ): Controller {
   const electionMs = config.number("controller.quorum.election.timeout.ms");
@@ -358,6 +360,11 @@ function createController(
     planDefaults: { staticConfigs: config.settings },
     initialUsers,
     initialTransactionVersion: readBootstrap(config)?.transactionVersion,
-    onFailed: (error) => onFailed(`The controller stopped: ${describeControllerFailure(error)}`),
+    onFailed(error) {
+      const reason = `The controller stopped: ${describeControllerFailure(error)}`;
+      const isDiskError = error instanceof KeyValueStoreError || error instanceof FileError;
+      if (isDiskError && error.code === "ENOSPC") onWantsRestart(reason);
+      else onFailed(reason);
+    },
   });
 }

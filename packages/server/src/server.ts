@@ -137,14 +137,14 @@ async function startRoles(
   const quarantine = new NodeQuarantine({ timers: systemTimers, log });
   const node = { config, clusterId, listenerContext, quarantine, httpsTls };
   const metrics = await loadMetrics({ ...node, directories });
-  const shared = { ...node, log, warnings, events, metrics, onFailed, rng, nodes };
+  const shared = { ...node, log, warnings, events, metrics, onFailed, onWantsRestart, rng, nodes };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: directories.metadata })
     : null;
   let broker: BrokerNode | null = null;
   try {
     broker = config.isBroker
-      ? await BrokerNode.start({ ...shared, lock: directories.logLock, onWantsRestart })
+      ? await BrokerNode.start({ ...shared, lock: directories.logLock })
       : null;
   } catch (error) {
     await controller?.stop();

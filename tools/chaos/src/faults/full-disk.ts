@@ -35,6 +35,7 @@ export const fullDisk: FaultKind = {
         await waitForEffect(0, () => Number(findDiskFullLine(node, logStart) !== undefined));
         const logLine = findDiskFullLine(node, logStart);
         await disk?.free();
+        if (!node.isRunning) throw new Error(`Node ${nodeId} exited when its disk was full`);
         await node.stop();
         await startNode(node);
         if (logLine === undefined) throw new FaultMissed(`node ${nodeId} did not log ENOSPC`);
