@@ -1,7 +1,7 @@
 import { CommanderError } from "commander";
 import type { SordiniError } from "@sordini/client";
 import { SchemaError } from "@sordini/schemas/format";
-import { withCliAdvice } from "./security/advice.ts";
+import { withCliAdvice } from "./cli-advice.ts";
 
 // A user's mistake is reported as one line that says how to fix it. Stack traces are only useful
 // for bugs, so they require --debug.

@@ -7,7 +7,7 @@ import { createCa, issueClientCertificate } from "@sordini/security/certificates
 import { beforeEach, describe, expect, test } from "vitest";
 import type { ConnectSettings } from "../src/context.ts";
 import { run } from "../src/run.ts";
-import { withCliAdvice } from "../src/security/advice.ts";
+import { withCliAdvice } from "../src/cli-advice.ts";
 import { contextOf } from "./support/console.ts";
 import { FakeClient } from "./support/fake-client.ts";
 import { temporaryDirectory } from "./support/temporary.ts";

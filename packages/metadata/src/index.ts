@@ -68,7 +68,7 @@ export {
   provenRemovalEpochOf,
   removalEpochOf,
 } from "./replica-removals.ts";
-export { replicaDefaultsOf } from "./replica-settings.ts";
+export { replicaDefaultsOf } from "./plan/replica-settings.ts";
 export * from "./scram.ts";
 export * from "./session.ts";
 export * from "./share-group-settings.ts";

@@ -18,7 +18,7 @@ import { repairCall } from "./collect/repair-calls.ts";
 import { defaultRemoteLimits, type RemoteLimits } from "./context.ts";
 import type { ObjectStore } from "./format/index.ts";
 import * as storeOperations from "./object-store-operations.ts";
-import { objectStoreStatusOf, visibleStatusOf } from "./ownership/object-store-status.ts";
+import { objectStoreStatusOf, visibleStatusOf } from "./object-store-status.ts";
 import { statusSchema } from "./ownership/status-schema.ts";
 import { ifTiered } from "./pointers.ts";
 import { type RemoteStatus, RemoteStorage } from "./remote-storage.ts";

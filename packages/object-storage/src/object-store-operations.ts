@@ -4,7 +4,7 @@ import { clusterResource, topicByName, topicResource } from "@sordini/metadata";
 import type { StoredPartition } from "@sordini/model";
 import type { CallRequest, CallResponse } from "@sordini/model/calls";
 import type { RemoteLog } from "./upload/remote-log.ts";
-import { visibleStatusOf } from "./ownership/object-store-status.ts";
+import { visibleStatusOf } from "./object-store-status.ts";
 import type { ObjectStorageCore } from "./core.ts";
 
 /** Describes this broker's uploads, and the partitions of a topic that it leads. */

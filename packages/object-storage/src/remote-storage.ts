@@ -16,7 +16,7 @@ import type { RepairResponse } from "./collect/repair-calls.ts";
 import { type RemoteContext, repeat } from "./context.ts";
 import { PartitionUploader } from "./upload/partition-uploader.ts";
 import { PointerCommitter } from "./upload/pointer-committer.ts";
-import { TieredStateRebuilder } from "./tiering/tiered-state-rebuilder.ts";
+import { TieredStateRebuilder } from "./upload/tiered-state-rebuilder.ts";
 import type { RetainedCut } from "./upload/retained-cut.ts";
 import { RemoteLog } from "./upload/remote-log.ts";
 import { StoreOwnership } from "./ownership/store-ownership.ts";

@@ -1,5 +1,5 @@
 import type { Row } from "./measuring/row.ts";
-import { publishedNames } from "./report/published.ts";
+import { publishedNames } from "./published.ts";
 import { failoverRow } from "./rows/brokers/failover.ts";
 import { otherWorkRows } from "./rows/brokers/other-work.ts";
 import { scaleRows } from "./rows/brokers/scale.ts";

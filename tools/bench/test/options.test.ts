@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "../src/catalog.ts";
 import { fullSettings, parseOptions, selectRows, UsageError } from "../src/options.ts";
-import { publishedNames } from "../src/report/published.ts";
+import { publishedNames } from "../src/published.ts";
 import { expectedSeconds } from "../src/rounds.ts";
 import { kafka } from "../src/systems/clusters.ts";
 import { ownVersion } from "../src/systems/versions.ts";

@@ -5,7 +5,7 @@ import { type Connection, securityOf } from "../connection/resolve.ts";
 import { requireNamedTls } from "../connection/settings.ts";
 import type { Context } from "../context.ts";
 import { oneLine, UserError } from "../errors.ts";
-import { withPropertyAdvice } from "../security/advice.ts";
+import { withPropertyAdvice } from "../cli-advice.ts";
 import { type Options, text, unsupported, UsageError } from "./flags.ts";
 import { waitLogger } from "../output/waiting.ts";
 

@@ -1,7 +1,7 @@
 import type { ErrorCode, SordiniError } from "@sordini/client";
 import { isSdkError, messageOf, oneLine } from "../errors.ts";
 import { printable } from "../output/printable.ts";
-import { withPropertyAdvice } from "../security/advice.ts";
+import { withPropertyAdvice } from "../cli-advice.ts";
 
 /** An error code in a response that a tool received without the SDK. */
 export class BrokerError extends Error {

@@ -24,7 +24,7 @@ import { type OutputFormat, printObject, printWarnings } from "../output/listing
 import { ProgressLine } from "../output/progress-line.ts";
 import { type Column, formatTable } from "../output/table.ts";
 import { waitLogger } from "../output/waiting.ts";
-import { withCliAdvice } from "../security/advice.ts";
+import { withCliAdvice } from "../cli-advice.ts";
 
 const repeatWarningMs = 300_000;
 /** How many end offsets the plan of a promotion shows for each topic. */

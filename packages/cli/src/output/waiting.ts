@@ -1,7 +1,7 @@
 import type { ClientLogger } from "@sordini/client";
 import type { Context } from "../context.ts";
 import { oneLine, UserError } from "../errors.ts";
-import { withCliAdvice } from "../security/advice.ts";
+import { withCliAdvice } from "../cli-advice.ts";
 
 /** The fields of the SDK's warning about a blocked operation. */
 type Waiting = {

@@ -3,7 +3,7 @@ import { completeReplicas } from "../eligibility.ts";
 import { brokerModeOf, isDegraded, isLive, replicasOn } from "../image.ts";
 import type { PartitionState } from "../records.ts";
 import { topicConfigValue } from "../effective-configs.ts";
-import { registeredDefaultsOf } from "../replica-settings.ts";
+import { registeredDefaultsOf } from "./replica-settings.ts";
 import type { Draft, PlanContext } from "./draft.ts";
 import { electClean, type Leadership, leaderAfterHandover } from "./elections.ts";
 import { type PartitionChange, updatePartition } from "./partition-updates.ts";

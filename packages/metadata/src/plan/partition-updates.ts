@@ -4,7 +4,7 @@ import type { Image } from "../image.ts";
 import { originalReplicas, reassignmentsOf } from "../reassignments.ts";
 import type { PartitionState, PartitionUpdate } from "../records.ts";
 import { nextLeaderEpoch } from "../replay-partitions.ts";
-import { registeredDefaultsOf } from "../replica-settings.ts";
+import { registeredDefaultsOf } from "./replica-settings.ts";
 import type { PlanContext } from "./draft.ts";
 import { leaderAfterHandover } from "./elections.ts";
 import { completeMove, minInSyncReplicas } from "./moves.ts";

@@ -11,7 +11,7 @@ import { fullSettings } from "../options.ts";
 import { kafka } from "../systems/clusters.ts";
 import { describeCosts, describePartitionLimit } from "./capacity.ts";
 import { brokerChart, clientChart, describeHeadlines } from "./headlines.ts";
-import { brokerSections, otherSections, publishedNames } from "./published.ts";
+import { brokerSections, otherSections, publishedNames } from "../published.ts";
 import { describeConditions, formatNumber, formatRatio, linesOf, verdictOf } from "./tables.ts";
 import type { Line } from "./tables.ts";
 

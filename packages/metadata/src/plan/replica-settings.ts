@@ -4,10 +4,10 @@ import {
   effectiveText,
   isServerConfigSet,
   topicConfigValue,
-} from "./effective-configs.ts";
-import { emptyImage, type Image } from "./image.ts";
-import { protectiveServerKeys } from "./plan/kept-configs.ts";
-import type { ReplicaDefaults } from "./records.ts";
+} from "../effective-configs.ts";
+import { emptyImage, type Image } from "../image.ts";
+import { protectiveServerKeys } from "./kept-configs.ts";
+import type { ReplicaDefaults } from "../records.ts";
 
 // Eligibility depends on the settings that a broker applies. The controller's own server.properties
 // may differ from the broker's, so each broker registers its static defaults.

@@ -1,9 +1,9 @@
 import type { Clock } from "@sordini/base";
 import type { ClusterView } from "@sordini/broker/feature";
 import type { BackupProgress, ObjectStoreStatus } from "@sordini/model";
-import type { RemoteStorage } from "../remote-storage.ts";
-import { missingUrlError } from "./refusals.ts";
-import { isFirstBroker } from "./store-state.ts";
+import type { RemoteStorage } from "./remote-storage.ts";
+import { missingUrlError } from "./ownership/refusals.ts";
+import { isFirstBroker } from "./ownership/store-state.ts";
 
 export interface ObjectStoreParts {
   readonly view: ClusterView;

@@ -5,13 +5,13 @@ import type { RemotePointer } from "@sordini/model";
 import { ObjectStoreError, partitionPrefixOf, type PartitionTarget } from "../format/index.ts";
 import { encodeProducers } from "@sordini/replication";
 import type { LogSnapshot } from "@sordini/storage";
-import { mayBeOutdated } from "../upload/outdated-pointers.ts";
+import { mayBeOutdated } from "./outdated-pointers.ts";
 import { asStoreError, type RemoteContext } from "../context.ts";
-import { hasDiverged } from "../upload/diverged-logs.ts";
-import type { PointerCommitter } from "../upload/pointer-committer.ts";
-import { rebuildManifest } from "../upload/recovered-pointers.ts";
+import { hasDiverged } from "./diverged-logs.ts";
+import type { PointerCommitter } from "./pointer-committer.ts";
+import { rebuildManifest } from "./recovered-pointers.ts";
 import type { StoreOwnership } from "../ownership/store-ownership.ts";
-import { downloadProducers } from "../upload/uploaded-producers.ts";
+import { downloadProducers } from "./uploaded-producers.ts";
 import { pointerOf, tieredPointerOf } from "../pointers.ts";
 
 interface DownloadedProducers {
