@@ -16,7 +16,7 @@ import {
   scheduledTopicsMax,
   topicTimeoutMsDefault,
 } from "../limits.ts";
-import { lazyAdmin } from "../admin/lazy-admin.ts";
+import { lazyAdmin } from "./lazy-admin.ts";
 import { guardedLogger, waitWarnings, warnUser } from "../options/logger.ts";
 import {
   checkNumbers,

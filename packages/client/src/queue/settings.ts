@@ -1,5 +1,5 @@
 import { deduplicateMsMax, formatJobId, retryDelayMsMax } from "@sordini/model";
-import { isPositionName } from "../admin/job-names.ts";
+import { isPositionName } from "../cluster/job-names.ts";
 import { groupSettings } from "../group/settings.ts";
 import { maxProcessingMsDefault } from "../limits.ts";
 import * as is from "../options/option-schemas.ts";

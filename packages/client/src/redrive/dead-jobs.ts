@@ -1,6 +1,6 @@
 import { BoundedMap, groupTextLengthMax, utf8Decode } from "@sordini/base";
 import { formatJobId, jobIdentityOf, offsetsPerSharePage } from "@sordini/model";
-import { toJobHandle } from "../admin/job-names.ts";
+import { toJobHandle } from "../cluster/job-names.ts";
 import type { Admin } from "../types/admin.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { DeadJob, HandledJobs } from "../types/jobs.ts";

@@ -26,7 +26,13 @@ import type {
   ListJobsOptions,
   QueueName,
 } from "../../types/jobs.ts";
-import { exactNameOf, isPositionName, onlyJob, parseJobHandle, toJobHandle } from "../job-names.ts";
+import {
+  exactNameOf,
+  isPositionName,
+  onlyJob,
+  parseJobHandle,
+  toJobHandle,
+} from "../../cluster/job-names.ts";
 import type { Methods } from "../calls.ts";
 
 /** A page can take long, so unlike other reads it is not sent to a second broker meanwhile. */

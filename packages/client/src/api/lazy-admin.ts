@@ -1,4 +1,4 @@
-import type * as adminModule from "./admin.ts";
+import type * as adminModule from "../admin/admin.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { adminMethodNames } from "../generated/calls.ts";
 import type { Admin } from "../types/admin.ts";
@@ -8,7 +8,7 @@ let loaded: typeof adminModule | null = null;
 
 /** Loads the admin's code. The simulator calls it in advance, because an import takes real time. */
 export async function loadAdmin(): Promise<typeof adminModule> {
-  loaded = await import("./admin.ts");
+  loaded = await import("../admin/admin.ts");
   return loaded;
 }
 
