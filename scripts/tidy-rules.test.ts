@@ -210,6 +210,23 @@ describe("imports", () => {
     ]);
   });
 
+  test("an import that runs upward through a file outside the directories", () => {
+    const files = {
+      ...manifest("storage"),
+      "packages/storage/src/log/a.ts": `import "../journal/b.ts";`,
+      "packages/storage/src/journal/b.ts": `import "../types.ts";`,
+      "packages/storage/src/types.ts": `import "./log/c.ts";`,
+    };
+    check(imports.layersAreRespected, files, [
+      "packages/storage/src/journal imports packages/storage/src/log, " +
+        "which is not below it: see rules.ts",
+    ]);
+    check(imports.importsAreAcyclic, files, [
+      "packages/storage/src/log -> packages/storage/src/journal -> " +
+        "packages/storage/src/types.ts -> packages/storage/src/log",
+    ]);
+  });
+
   test("a library or Node module that is imported outside its owner", () => {
     const files = {
       ...manifest("client"),

@@ -1,5 +1,6 @@
 // These rules restrict imports. Each takes the repository and returns one message per violation.
 
+import { posix } from "node:path";
 import tasks from "../tasks.json" with { type: "json" };
 import { cyclesOf, reachableFrom, type Graph } from "./graph.ts";
 import * as libraries from "./libraries.ts";
@@ -135,16 +136,18 @@ export function importsAreAcyclic(repository: Repository): string[] {
         .filter((id) => id !== user.id),
     ]),
   );
-  return [...cyclesOf(files), ...cyclesOf(directoryGraph(repository)), ...cyclesOf(packages)];
+  // A cycle among loose files is in both of the first two graphs.
+  const graphs = [files, directoryGraph(repository), packages];
+  return [...new Set(graphs.flatMap(cyclesOf))];
 }
 
-/** Returns the imports between the subdirectories of each package's `src`. */
+/** Returns the imports between the subdirectories and the loose files of each package's `src`. */
 function directoryGraph({ packages }: Repository): Graph {
   const edges = new Map<string, string[]>();
   for (const user of packages) {
     for (const use of usesOf(user).filter(isRelative)) {
-      const from = subdirectoryOf(use.file.path);
-      const to = subdirectoryOf(resolveRelative(use.file, use.specifier));
+      const from = topLevelOf(use.file.path);
+      const to = topLevelOf(resolveRelative(use.file, use.specifier));
       if (from === undefined || to === undefined || from === to) continue;
       edges.set(from, [...(edges.get(from) ?? []), to]);
     }
@@ -152,25 +155,30 @@ function directoryGraph({ packages }: Repository): Graph {
   return edges;
 }
 
-/** Checks that directories import only from lower layers, in the packages that define layers. */
+/**
+ * Checks that directories import only from lower layers, in the packages that define layers. A
+ * directory that imports a loose file also imports whatever that file imports.
+ */
 export function layersAreRespected(repository: Repository): string[] {
-  const layerOf = (directory: string): number => {
-    const [, id = "", , name = ""] = directory.split("/");
-    return (rules.directoryLayers[id] ?? []).findIndex((layer) => layer.includes(name));
-  };
-  const hasLayers = ([directory]: readonly [string, readonly string[]]) =>
-    rules.directoryLayers[directory.split("/")[1] ?? ""] !== undefined;
-  return [...directoryGraph(repository)]
-    .filter(hasLayers)
+  const layersOf = (directory: string) => rules.directoryLayers[directory.split("/")[1] ?? ""];
+  const layerOf = (directory: string): number =>
+    layersOf(directory)?.findIndex((layer) => layer.includes(posix.basename(directory))) ?? -1;
+  const isDirectory = (path: string): boolean => posix.extname(path) === "";
+  const graph = [...directoryGraph(repository)];
+  const looseFiles = new Map(graph.filter(([path]) => !isDirectory(path)));
+  return graph
+    .filter(([path]) => isDirectory(path) && layersOf(path) !== undefined)
     .flatMap(([directory, used]) =>
-      [...new Set(used)]
+      [...reachableFrom(looseFiles, used)]
+        .filter(isDirectory)
         .filter((other) => layerOf(directory) < 0 || layerOf(other) <= layerOf(directory))
         .map((other) => `${directory} imports ${other}, which is not below it: see rules.ts`),
     );
 }
 
-function subdirectoryOf(path: string): string | undefined {
-  return /^(?:packages|tools)\/[^/]+\/src\/[^/]+(?=\/)/.exec(path)?.[0];
+/** Returns the subdirectory of `src` that has a file, or the file itself if it is in none. */
+function topLevelOf(path: string): string | undefined {
+  return /^(?:packages|tools)\/[^/]+\/src\/[^/]+/.exec(path)?.[0];
 }
 
 function fileGraph(repository: Repository, counts: (use: Use) => boolean): Graph {

@@ -374,7 +374,8 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
     ["ports"],
   ],
   broker: [
-    ["apps", "lifecycle"],
+    ["apps"],
+    ["lifecycle"],
     ["maintenance", "statistics"],
     ["retention"],
     ["requests"],

@@ -1,7 +1,15 @@
 import type { Argument, Command, Option } from "commander";
-import { commandAliases } from "./habits/table.ts";
 
 // Looks things up in the command tree, for the code that reads a command line without running it.
+
+/** Other names for commands. In addition, every noun has a plural, such as `topics`. */
+export const commandAliases: ReadonlyMap<string, string> = new Map([
+  ["ls", "list"],
+  ["rm", "delete"],
+  ["consumer-groups", "group"],
+  ["share-groups", "queue"],
+  ["transactions", "txn"],
+]);
 
 /** Returns the subcommand that `word` names, by its own name, an alias or its plural. */
 export function findCommand({ commands }: Command, word: string): Command | undefined {

@@ -1,6 +1,7 @@
 export { type Context, processContext } from "./context.ts";
 export type { Tool } from "./kafka/tool.ts";
 export { kafkaTools } from "./kafka/tools.ts";
-export { commandAliases, optionAliases } from "./habits/table.ts";
+export { commandAliases } from "./command-tree.ts";
+export { optionAliases } from "./habits/table.ts";
 export { createProgram } from "./program.ts";
 export { run } from "./run.ts";

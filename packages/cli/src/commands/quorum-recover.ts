@@ -54,8 +54,9 @@ export function quorumRecover(context: Context): Command {
       ),
     )
     .action(async (paths: readonly string[], options: Options) => {
-      const { executeRecovery, examineDirectories, findInterrupted, planRecovery } =
-        await import("@sordini/server");
+      const { executeRecovery, examineDirectories, findInterrupted, planRecovery } = await import(
+        "@sordini/server"
+      );
       try {
         const interrupted = findInterrupted(paths);
         if (interrupted !== null) {

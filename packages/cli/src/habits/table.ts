@@ -73,15 +73,6 @@ export const optionHints: readonly OptionHint[] = [
   },
 ];
 
-/** Other names for commands. In addition, every noun has a plural, such as `topics`. */
-export const commandAliases: ReadonlyMap<string, string> = new Map([
-  ["ls", "list"],
-  ["rm", "delete"],
-  ["consumer-groups", "group"],
-  ["share-groups", "queue"],
-  ["transactions", "txn"],
-]);
-
 /** These flags are not aliases, because in Kafka they change nothing without `--execute`. */
 function resetHint(flag: string, native: string): OptionHint {
   const advice = `use ${native}, which resets the offsets unless you add --dry-run`;
