@@ -31,6 +31,7 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npm run sim -- --minutes 10 --profile restore" },
     { command: "npm run sim -- --minutes 5 --profile retention" },
     { command: "npm run sim -- --minutes 10 --profile streams" },
+    { command: "npm run sim -- --minutes 5 --profile growth" },
   ],
   "planted-bugs": [
     { command: "npm run task test:mutation" },
