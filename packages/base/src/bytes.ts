@@ -30,11 +30,18 @@ export function copyIfSmallView(bytes: Uint8Array): Uint8Array {
   return bytes.length * 4 < bytes.buffer.byteLength ? new Uint8Array(bytes) : bytes;
 }
 
+/** Returns the number of bytes in all `parts` together. */
+export function totalBytesOf(parts: readonly Uint8Array[]): number {
+  let sizeBytes = 0;
+  for (const part of parts) sizeBytes += part.length;
+  return sizeBytes;
+}
+
 /** Concatenates `parts`. A single part is returned without being copied. */
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   const [first] = parts;
   if (parts.length === 1 && first !== undefined) return first;
-  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
+  const whole = new Uint8Array(totalBytesOf(parts));
   let position = 0;
   for (const part of parts) {
     whole.set(part, position);

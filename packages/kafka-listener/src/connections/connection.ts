@@ -6,6 +6,7 @@ import {
   type FairScheduler,
   type Lease,
   MalformedError,
+  totalBytesOf,
 } from "@sordini/base";
 import type { ConnectionAdmission } from "@sordini/security";
 import { restoreRecords } from "@sordini/wire";
@@ -382,9 +383,9 @@ export class Connection {
 
   #send({ parts, onSent }: EncodedResponse): void {
     const { transport, budgets, admission } = this.#options;
-    if (admission.isPending && !this.#chargeAdmission(bytesOf(parts))) return;
+    if (admission.isPending && !this.#chargeAdmission(totalBytesOf(parts))) return;
     if (admission.isPending) admission.onResponse();
-    const bytes = admission.isPending ? 0 : bytesOf(parts);
+    const bytes = admission.isPending ? 0 : totalBytesOf(parts);
     budgets.unread.resize(this.#unread, this.#unread.bytes + bytes);
     if (!this.#isOpen) return; // The budget has evicted this connection.
     const sent = (): void => {
@@ -438,11 +439,7 @@ export class Connection {
  * its handler charges it to another budget.
  */
 function queuedBytesOf(response: EncodedResponse | null): number {
-  return response === null || response.onSent !== undefined ? 0 : bytesOf(response.parts);
-}
-
-function bytesOf(parts: readonly Uint8Array[]): number {
-  return parts.reduce((sum, { length }) => sum + length, 0);
+  return response === null || response.onSent !== undefined ? 0 : totalBytesOf(response.parts);
 }
 
 function copyOf(bytes: Uint8Array): Uint8Array {

@@ -1,10 +1,11 @@
 import fs from "node:fs";
 import { promisify } from "node:util";
+import { totalBytesOf } from "@sordini/base";
 import { type File, pageBytes } from "@sordini/storage";
 import { DirectWriter } from "./direct-io.ts";
 import { fileErrorOf, withFileErrors } from "./file-errors.ts";
 import { withBulkThread } from "./thread-pool.ts";
-import { sizeOf, sliceOf, writeFully } from "./write-fully.ts";
+import { sliceOf, writeFully } from "./write-fully.ts";
 
 const ftruncate = promisify(fs.ftruncate);
 const read = promisify(fs.read);
@@ -58,7 +59,7 @@ export class NodeFile implements File {
   }
 
   write(buffers: readonly Uint8Array[], position: number): void | Promise<void> {
-    const sizeBytes = sizeOf(buffers);
+    const sizeBytes = totalBytesOf(buffers);
     if (sizeBytes > syncWriteBytesMax) {
       return withFileErrors(this.#path, () => writeFully(this.#descriptor, buffers, position));
     }
@@ -75,7 +76,7 @@ export class NodeFile implements File {
 
   writeUncached(buffers: readonly Uint8Array[], position: number): void | Promise<void> {
     const direct = this.#uncached;
-    if (direct?.isRefused !== false || sizeOf(buffers) < uncachedBytesMin) {
+    if (direct?.isRefused !== false || totalBytesOf(buffers) < uncachedBytesMin) {
       return this.write(buffers, position);
     }
     return withFileErrors(this.#path, () => this.#writeAroundCache(direct, buffers, position));
@@ -90,7 +91,7 @@ export class NodeFile implements File {
     buffers: readonly Uint8Array[],
     position: number,
   ): Promise<void> {
-    const sizeBytes = sizeOf(buffers);
+    const sizeBytes = totalBytesOf(buffers);
     const start = (pageBytes - (position % pageBytes)) % pageBytes;
     const end = sizeBytes - ((position + sizeBytes) % pageBytes);
     await this.write(sliceOf(buffers, { start: 0, end: start }), position);
@@ -109,7 +110,7 @@ export class NodeFile implements File {
    * remove the bytes. A write that may extend the file is therefore followed by a sync.
    */
   async writeDurably(buffers: readonly Uint8Array[], position: number): Promise<void> {
-    const end = position + sizeOf(buffers);
+    const end = position + totalBytesOf(buffers);
     const isOverwrite = end <= this.#durableSizeBytes;
     const direct = isOverwrite ? this.#durable : this.#uncached;
     const isAligned = position % pageBytes === 0 && end % pageBytes === 0;

@@ -1,4 +1,5 @@
 import fs from "node:fs";
+import { totalBytesOf } from "@sordini/base";
 
 /** Writes all `buffers` on the thread pool. Rejects with the system's error. */
 export function writeFully(
@@ -9,18 +10,11 @@ export function writeFully(
   return new Promise((resolve, reject) => {
     fs.writev(descriptor, buffers, position, (error, writtenBytes) => {
       if (error !== null) return reject(error);
+      if (writtenBytes === totalBytesOf(buffers)) return resolve();
       const rest = sliceOf(buffers, { start: writtenBytes, end: Infinity });
-      resolve(
-        rest.length === 0 ? undefined : writeFully(descriptor, rest, position + writtenBytes),
-      );
+      resolve(writeFully(descriptor, rest, position + writtenBytes));
     });
   });
-}
-
-export function sizeOf(buffers: readonly Uint8Array[]): number {
-  let sizeBytes = 0;
-  for (const buffer of buffers) sizeBytes += buffer.length;
-  return sizeBytes;
 }
 
 /** Returns views of a range of the bytes that `buffers` hold together. None of them is empty. */

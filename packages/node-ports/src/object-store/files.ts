@@ -1,9 +1,10 @@
 import fs, { type FileHandle } from "node:fs/promises";
+import { totalBytesOf } from "@sordini/base";
 import { supports } from "@sordini/platform";
 
 /** Writes the parts at the file's position. Rejects if only some of their bytes were written. */
 export async function writeAll(file: FileHandle, parts: readonly Uint8Array[]): Promise<void> {
-  const sizeBytes = parts.reduce((sum, part) => sum + part.length, 0);
+  const sizeBytes = totalBytesOf(parts);
   const { bytesWritten } = await file.writev(parts.filter((part) => part.length > 0));
   if (bytesWritten < sizeBytes) {
     throw new Error(`only ${bytesWritten} of ${sizeBytes} bytes were written. Is the disk full?`);

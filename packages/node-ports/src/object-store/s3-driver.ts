@@ -9,7 +9,7 @@ import {
   S3Client,
   type S3ServiceException,
 } from "@aws-sdk/client-s3";
-import { backgroundOf, bounded, joinBytes } from "@sordini/base";
+import { backgroundOf, bounded, joinBytes, totalBytesOf } from "@sordini/base";
 import {
   type ByteRange,
   type ListOptions,
@@ -76,7 +76,7 @@ export class S3Driver implements StoreDriver {
   }
 
   async put(name: string, parts: readonly Uint8Array[], signal: AbortSignal): Promise<void> {
-    const sizeBytes = parts.reduce((sum, part) => sum + part.length, 0);
+    const sizeBytes = totalBytesOf(parts);
     // The signature covers a small body, and TLS protects any. Otherwise the store needs a hash to
     // refuse a body that was corrupted on its way, and that may become the records' only copy.
     const isProtected = sizeBytes <= signedBytesMax || this.#usesTls;

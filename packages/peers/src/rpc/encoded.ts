@@ -1,3 +1,5 @@
+import { totalBytesOf } from "@sordini/base";
+
 /**
  * A message that is already encoded, in parts, so that a leader copies only small record batches.
  * grpc-js reads only the length of a serialized message and calls its `copy`;
@@ -10,7 +12,7 @@ export class EncodedMessage {
 
   constructor(parts: readonly Uint8Array[]) {
     this.parts = parts;
-    this.length = parts.reduce((sum, part) => sum + part.length, 0);
+    this.length = totalBytesOf(parts);
     this.byteLength = this.length;
   }
 
