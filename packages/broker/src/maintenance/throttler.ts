@@ -1,16 +1,13 @@
 import type { Clock, Millis, Timer, Timers } from "@sordini/base";
 import { slowRetryMs } from "../limits.ts";
+import { TokenBucket } from "../quotas/token-bucket.ts";
 
-/**
- * Limits work to a number of bytes per second. A call that exceeds the rate delays the next call.
- * The excess is kept in bytes rather than as a deadline, so that a new rate applies to it too.
- */
+/** Limits work to a number of bytes per second. A call that exceeds the rate delays the next. */
 export class Throttler {
   readonly #clock: Clock;
   readonly #timers: Timers;
   readonly #bytesPerSecond: () => number;
-  #excessBytes = 0;
-  #updatedAtMs: Millis = 0;
+  readonly #bucket = new TokenBucket(1, { burstMs: 0 });
   #wait: { readonly timer: Timer; readonly end: (isDue: boolean) => void } | null = null;
   #isStopped = false;
 
@@ -33,10 +30,10 @@ export class Throttler {
     for (;;) {
       if (this.#isStopped) return false;
       const waitMs = this.#waitMs();
-      if (waitMs < 1) break; // Timers cannot wait for less than a millisecond.
+      if (waitMs === 0) break;
       if (!(await this.#sleep(Math.min(waitMs, slowRetryMs)))) return false;
     }
-    this.#excessBytes += bytes;
+    this.#bucket.take(bytes, this.#clock.monotonicMs());
     return true;
   }
 
@@ -52,12 +49,11 @@ export class Throttler {
     this.cancel();
   }
 
-  /** Returns how long the excess takes to drain at the current rate. */
+  /** Returns how long the debt takes to repay at the current rate. */
   #waitMs(): Millis {
-    const [now, rate] = [this.#clock.monotonicMs(), this.#bytesPerSecond()];
-    this.#excessBytes = Math.max(0, this.#excessBytes - ((now - this.#updatedAtMs) / 1000) * rate);
-    this.#updatedAtMs = now;
-    return (this.#excessBytes / rate) * 1000;
+    const nowMs = this.#clock.monotonicMs();
+    this.#bucket.setRate(this.#bytesPerSecond(), nowMs);
+    return this.#bucket.debtMs(nowMs);
   }
 
   /** Resolves to false if the wait is cancelled. */
