@@ -1,11 +1,22 @@
 import { quickRetryMs, retryBackoffMs } from "./limits.ts";
 import type { Rng, Timers } from "./ports.ts";
+import { randomBelow } from "./prng.ts";
 import { type AbortSignalLike, sleep } from "./waiting.ts";
 
-/** The bounds of a backoff. By default, it grows from 10 to 100 ms. */
+/** The delays of a backoff. By default, they grow from 10 to 100 ms. */
 export interface DelayRange {
+  /** The delay from which the growth starts. */
+  readonly firstMs?: number;
+  /** Default: 1.5, because doubling would overshoot a leader election (50 to 200 ms) by half. */
+  readonly growth?: number;
+  /** Raises the delays that are shorter, without changing the later ones. */
   readonly minMs?: number;
   readonly maxMs?: number;
+}
+
+export interface BackoffPolicy extends DelayRange {
+  /** Default: `withJitter`. */
+  readonly jitter?: (rng: Rng, delayMs: number) => number;
 }
 
 interface BackoffPorts {
@@ -52,11 +63,17 @@ export class Backoff {
     return this.#attempt;
   }
 
+  /** Counts a failed attempt and returns the delay after it, for a caller with its own timer. */
+  nextDelayMs(policy: BackoffPolicy = {}): number {
+    const { rng } = this.#ports;
+    const { jitter = withJitter } = policy;
+    const delayMs = backoffMs(this.#attempt++, policy);
+    return rng === undefined ? delayMs : jitter(rng, delayMs);
+  }
+
   /** Waits until the next attempt may start. Rejects with the reason of an aborted signal. */
-  async pause(range?: DelayRange): Promise<void> {
-    const { timers, rng } = this.#ports;
-    const delayMs = backoffMs(this.#attempt++, range);
-    await sleep(timers, rng === undefined ? delayMs : withJitter(rng, delayMs), this.#signal);
+  async pause(policy?: BackoffPolicy): Promise<void> {
+    await sleep(this.#ports.timers, this.nextDelayMs(policy), this.#signal);
     this.#signal?.throwIfAborted();
   }
 
@@ -66,16 +83,21 @@ export class Backoff {
   }
 }
 
-/**
- * Returns the delay before retry number `attempt`, counted from 1. It grows by a factor of 1.5,
- * because doubling would overshoot a leader election (50 to 200 ms) by half.
- */
+/** Returns the delay before retry number `attempt`, counted from 1. */
 export function backoffMs(attempt: number, range: DelayRange = {}): number {
-  const { minMs = 0, maxMs = retryBackoffMs } = range;
-  return Math.max(minMs, Math.min(quickRetryMs * 1.5 ** (attempt - 1), maxMs));
+  const { firstMs = quickRetryMs, growth = 1.5, minMs = 0, maxMs = retryBackoffMs } = range;
+  // The factor stays finite, because a first delay of 0 times Infinity would be NaN.
+  const factor = Math.min(growth ** (attempt - 1), Number.MAX_SAFE_INTEGER);
+  return Math.max(minMs, Math.min(firstMs * factor, maxMs));
 }
 
 /** Shortens a delay by up to 25%, so that clients that failed together do not retry together. */
 export function withJitter(rng: Rng, delayMs: number): number {
   return delayMs * (0.75 + rng.uint32() / 2 ** 34);
+}
+
+/** Draws a whole number of milliseconds from the upper half of a delay. */
+export function withEqualJitter(rng: Rng, delayMs: number): number {
+  const halfMs = Math.ceil(delayMs / 2);
+  return halfMs + randomBelow(rng, halfMs + 1);
 }

@@ -29,7 +29,6 @@ export {
   type FetchedEpoch,
 } from "./replicas/cold-log.ts";
 export type { Components } from "./components.ts";
-export { Backoff } from "./controller/backoff.ts";
 export { ClusterClock } from "./controller/cluster-clock.ts";
 export { ClusterView } from "./controller/cluster-view.ts";
 export type { ControllerClient } from "./controller/controller-client.ts";
@@ -60,8 +59,7 @@ export {
   internalTimeoutMs,
   limitLogIntervalMs,
   memberGraceMs,
-  reconnectDelayMsMax,
-  reconnectDelayMsMin,
+  reconnectBackoff,
   slowRetryMs,
   sweepIntervalMs,
 } from "./limits.ts";

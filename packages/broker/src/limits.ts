@@ -1,6 +1,8 @@
 // The limits of the broker core. Before adding one, check whether a shared limit, here or in
 // `@sordini/base`, already covers it (docs/design/requests.md#budgets).
 
+import { withEqualJitter } from "@sordini/base";
+
 // Shared limits. The listeners use these too.
 
 /** The fraction of a budget that one connection may use. */
@@ -161,9 +163,8 @@ export const pendingUpdatesMax = 64;
 
 // The controller
 
-/** The first and the longest delay before reconnecting to another node. Jitter is added. */
-export const reconnectDelayMsMin = 20;
-export const reconnectDelayMsMax = 250;
+/** The delays before reconnecting. Jitter spreads out the brokers that lost the same peer. */
+export const reconnectBackoff = { firstMs: 20, growth: 2, maxMs: 250, jitter: withEqualJitter };
 /** How long the broker waits for a controller to accept or reject its session. */
 export const sessionAcceptMs = { first: 1_000, max: 2_000, leaderMax: 16_000 } as const;
 /**

@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type Clock,
   type ControllerAddress,
   type ErrorName,
@@ -25,8 +26,7 @@ import type {
 } from "@sordini/metadata";
 import type { Call, Caller } from "../admission/caller.ts";
 import type { ActiveController } from "./active-controller.ts";
-import { Backoff } from "./backoff.ts";
-import { internalTimeoutMs, reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
+import { internalTimeoutMs, reconnectBackoff } from "../limits.ts";
 import type { Peers } from "../ports/ports.ts";
 
 export interface ControllerClientOptions {
@@ -129,11 +129,7 @@ export class ControllerClient {
     const { timeoutMs, repeatable } = request;
     let { attemptMsMax = repeatable ? internalTimeoutMs : timeoutMs } = request;
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
-    const backoff = new Backoff({
-      minMs: reconnectDelayMsMin,
-      maxMs: reconnectDelayMsMax,
-      rng: this.#rng,
-    });
+    const backoff = new Backoff({ timers: this.#timers, rng: this.#rng });
     for (;;) {
       const node = this.#active.candidate;
       const remainingMs = deadlineMs - this.#clock.monotonicMs();
@@ -146,7 +142,9 @@ export class ControllerClient {
       if (!unsent && !(repeatable && unknownOutcomeErrors.has(response.error))) return response;
       if (response.error === "REQUEST_TIMED_OUT") attemptMsMax *= 2;
       const hint = "controllerId" in response ? response : {};
-      const pauseMs = this.#active.markInactive(node, hint) ? 0 : backoff.next();
+      const pauseMs = this.#active.markInactive(node, hint)
+        ? 0
+        : backoff.nextDelayMs(reconnectBackoff);
       if (this.#clock.monotonicMs() + pauseMs >= deadlineMs) return timeoutError(response, request);
       if (pauseMs > 0) await this.#pause(pauseMs);
       // Stale hints can make two controllers redirect to each other, so a redirect also pauses.

@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type BrokerEpoch,
   type ControllerAddress,
   type DirectoryId,
@@ -26,13 +27,7 @@ import type {
 import type { ClusterClock } from "./cluster-clock.ts";
 import { AcceptTimeouts } from "./accept-timeouts.ts";
 import type { ActiveController } from "./active-controller.ts";
-import { Backoff } from "./backoff.ts";
-import {
-  duplicateWaitMsMax,
-  reconnectDelayMsMax,
-  reconnectDelayMsMin,
-  shutdownNoControllerMsMax,
-} from "../limits.ts";
+import { duplicateWaitMsMax, reconnectBackoff, shutdownNoControllerMsMax } from "../limits.ts";
 import type { MetadataFeed } from "./metadata-feed.ts";
 import type { ControllerSessionStream, Peers } from "../ports/ports.ts";
 
@@ -102,11 +97,7 @@ export class ControllerSession {
 
   constructor(options: ControllerSessionOptions) {
     this.#options = options;
-    this.#backoff = new Backoff({
-      minMs: reconnectDelayMsMin,
-      maxMs: reconnectDelayMsMax,
-      rng: options.rng,
-    });
+    this.#backoff = new Backoff(options);
     this.#waiting = new PersistentProblemLogger({
       ...options,
       resolvedMessage: "Registered with the active controller",
@@ -263,7 +254,7 @@ export class ControllerSession {
       this.#options.onReplaced(redirect.message);
       return;
     }
-    this.#reconnect(attempt, redirected ? 1 : this.#backoff.next());
+    this.#reconnect(attempt, redirected ? 1 : this.#backoff.nextDelayMs(reconnectBackoff));
   }
 
   /**
@@ -299,7 +290,7 @@ export class ControllerSession {
     this.#refusals.set(nameOf(attempt.node), reason);
     // If the session broke before it caught up, the metadata itself may be the cause. The next
     // session would get the same metadata, so it backs off.
-    this.#reconnect(attempt, attempt.caughtUp ? 0 : this.#backoff.next());
+    this.#reconnect(attempt, attempt.caughtUp ? 0 : this.#backoff.nextDelayMs(reconnectBackoff));
   }
 
   #reconnect(attempt: Attempt, delayMs: Millis): void {

@@ -15,7 +15,7 @@ import {
   type ReplyTo,
 } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
-import { busyPeerTimeoutMs, metadataCatchUpMsMax, reconnectDelayMsMin } from "../limits.ts";
+import { busyPeerTimeoutMs, metadataCatchUpMsMax, reconnectBackoff } from "../limits.ts";
 import type { ControllerClient } from "./controller-client.ts";
 
 export interface MetadataSyncOptions {
@@ -120,7 +120,7 @@ export class MetadataSync {
       const waiters = [...this.#queued];
       const quorum = await client.describeQuorum(busyPeerTimeoutMs);
       if (isFailure<QuorumDescription>(quorum)) {
-        await sleep(timers, reconnectDelayMsMin);
+        await sleep(timers, reconnectBackoff.firstMs);
         continue;
       }
       for (const waiter of waiters) {

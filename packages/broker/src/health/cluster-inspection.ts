@@ -1,9 +1,9 @@
 import {
+  Backoff,
   type Clock,
   isFailure,
   type NodeId,
   requiredIsrSize,
-  sleep,
   type Timers,
 } from "@sordini/base";
 import {
@@ -42,7 +42,7 @@ import {
   type HealthScope,
   sampleItems,
 } from "../ports/health-source.ts";
-import { controllerShortTimeoutMs, reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
+import { controllerShortTimeoutMs, reconnectBackoff } from "../limits.ts";
 import type { CallPeer } from "../ports/peer-calls.ts";
 import type { ClusterQuarantine } from "./cluster-quarantine.ts";
 import { readControllerReports } from "./controller-reports.ts";
@@ -128,7 +128,8 @@ const busyVoterMsMax = 3_000;
 async function describeSettledQuorum(core: InspectionOptions): Promise<QuorumFacts | null> {
   const { client, clock, timers } = core;
   const startMs = clock.monotonicMs();
-  for (let pauseMs = reconnectDelayMsMin; ; pauseMs *= 2) {
+  const backoff = new Backoff({ timers });
+  for (;;) {
     const elapsedMs = clock.monotonicMs() - startMs;
     const quorum = await client.describeQuorum(controllerShortTimeoutMs);
     if (isFailure<QuorumDescription>(quorum)) return null;
@@ -137,7 +138,7 @@ async function describeSettledQuorum(core: InspectionOptions): Promise<QuorumFac
       ({ lastContactMs }) => lastContactMs > recentMs && lastContactMs <= busyVoterMsMax,
     );
     if (!isInDoubt || elapsedMs >= busyVoterMsMax) return toQuorumFacts(quorum);
-    await sleep(timers, Math.min(pauseMs, reconnectDelayMsMax));
+    await backoff.pause(reconnectBackoff);
   }
 }
 

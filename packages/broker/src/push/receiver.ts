@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type BrokerEpoch,
   type Clock,
   type DirectoryId,
@@ -14,13 +15,7 @@ import {
 } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import type { Outage } from "@sordini/storage";
-import { Backoff } from "../controller/backoff.ts";
-import {
-  entriesPerStepMax,
-  reconnectDelayMsMax,
-  reconnectDelayMsMin,
-  replicationWindowBytesMax,
-} from "../limits.ts";
+import { entriesPerStepMax, reconnectBackoff, replicationWindowBytesMax } from "../limits.ts";
 import type { PeerEndpoint, Peers } from "../ports/ports.ts";
 import { type FollowerReplica, followerReplicaOf } from "../replicas/follower-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -80,10 +75,10 @@ export class ReplicationReceiver {
   constructor(leaderId: NodeId, options: ReplicationReceiverOptions) {
     this.leaderId = leaderId;
     this.#options = options;
-    const { rng, log, clock } = options;
+    const { log, clock } = options;
     const now = (): number => clock.monotonicMs();
     this.#unreachable = new UnreachableLogger({ log, now, purpose: "replication" });
-    this.#backoff = new Backoff({ minMs: reconnectDelayMsMin, maxMs: reconnectDelayMsMax, rng });
+    this.#backoff = new Backoff(options);
     this.#withheld = new WithheldPositions({ ...options, release: (each) => this.report(each) });
     this.#deferred = new DeferredPushes(options, (replica, push) => this.#apply(replica, push));
   }
@@ -169,7 +164,7 @@ export class ReplicationReceiver {
       this.#unreachable.onFailed(this.leaderId, undefined, reason);
     }
     if (this.#endpoint === undefined || brokerEpoch() < 0) {
-      this.#connectAfter(this.#backoff.next());
+      this.#connectAfter(this.#backoff.nextDelayMs(reconnectBackoff));
       return;
     }
     const { leaderId } = this;
@@ -198,7 +193,7 @@ export class ReplicationReceiver {
     this.#unreachable.onFailed(this.leaderId, this.#endpoint, reason);
     this.#stream = null;
     this.#disconnect();
-    this.#connectAfter(this.#backoff.next());
+    this.#connectAfter(this.#backoff.nextDelayMs(reconnectBackoff));
   }
 
   /** Closes the stream. Every replica attaches again on the next one. */

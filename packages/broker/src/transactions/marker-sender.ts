@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type Clock,
   type Failure,
   failure,
@@ -6,20 +7,17 @@ import {
   type LogSink,
   RateLimitedLogger,
   type Rng,
-  sleep,
   type Timers,
 } from "@sordini/base";
 import type { TransactionMarker, TransactionVersion } from "@sordini/model";
 import { topicByName, type TopicPartition } from "@sordini/metadata";
-import { Backoff } from "../controller/backoff.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import {
   busyPeerTimeoutMs,
   entriesPerStepMax,
   internalTimeoutMs,
   limitLogIntervalMs,
-  reconnectDelayMsMax,
-  reconnectDelayMsMin,
+  reconnectBackoff,
 } from "../limits.ts";
 import type { PeerClient } from "../peers/peer-client.ts";
 
@@ -64,7 +62,7 @@ export class MarkerSender {
   /** Retries without limit, because the decision is final and readers wait for the marker. */
   async #sendUntilStored(transaction: DecidedTransaction, target: TopicPartition) {
     const { clock, timers, rng } = this.#options;
-    const backoff = new Backoff({ minMs: reconnectDelayMsMin, maxMs: reconnectDelayMsMax, rng });
+    const backoff = new Backoff({ timers, rng });
     const startedAtMs = clock.monotonicMs();
     for (;;) {
       if (!this.#scheduler.tryStart(transaction)) {
@@ -77,7 +75,7 @@ export class MarkerSender {
       if (clock.monotonicMs() - startedAtMs >= internalTimeoutMs) {
         this.#logStuck(transaction, target, failed);
       }
-      await sleep(timers, backoff.next());
+      await backoff.pause(reconnectBackoff);
     }
   }
 

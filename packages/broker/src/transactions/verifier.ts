@@ -1,19 +1,18 @@
 import {
+  Backoff,
   type Clock,
   type Failure,
   failure,
   isRetriable,
   type Millis,
   type Rng,
-  sleep,
   type Timers,
 } from "@sordini/base";
 import { partitionOf } from "@sordini/metadata";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
-import { Backoff } from "../controller/backoff.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { PendingCall } from "../coordinator/pending-call.ts";
-import { reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
+import { reconnectBackoff } from "../limits.ts";
 import type { TransactionVerifier, VerifyRequest } from "../ports/transaction-ports.ts";
 import type { TransactionCoordinator } from "./coordinator.ts";
 import type { PeerClient } from "../peers/peer-client.ts";
@@ -44,12 +43,12 @@ export class Verifier implements TransactionVerifier {
 
   async #retry(request: VerifyRequest, call: PendingCall<null>): Promise<void> {
     const { view, clock, timers, rng } = this.#options;
-    const backoff = new Backoff({ minMs: reconnectDelayMsMin, maxMs: reconnectDelayMsMax, rng });
+    const backoff = new Backoff({ timers, rng });
     while (!call.isFinished) {
       const result = await this.#attempt(request, call.dueMs - clock.monotonicMs());
       if (result === null || !isTransient(result)) return call.respond(result);
       if (partitionOf(view.image, request.partition) === undefined) return call.respond(deleted);
-      await sleep(timers, backoff.next());
+      await backoff.pause(reconnectBackoff);
     }
   }
 

@@ -5,7 +5,7 @@ import { clusterCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { Exit, exitCodes, oneLine } from "../errors.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
-import { PollBackoff } from "../waiting/poll-backoff.ts";
+import { pauseAfterPoll } from "../waiting/poll-pause.ts";
 
 interface Options {
   readonly wholeHost?: boolean;
@@ -59,8 +59,7 @@ async function checkUntilDecided(
   const { nodeId, wait = false, waitTimeout = waitMsDefault, acceptUnavoidable = false } = options;
   const deadline = AbortSignal.timeout(waitTimeout);
   let lastReported = "";
-  const backoff = new PollBackoff();
-  for (;;) {
+  for (let poll = 1; ; poll++) {
     const check = await admin.checkStop(nodeId, { wholeHost: options.wholeHost });
     const blocking = check.obstacles.filter((each) => !(acceptUnavoidable && each.unavoidable));
     const [first] = blocking;
@@ -70,7 +69,7 @@ async function checkUntilDecided(
       stderr.write(`sordini: waiting: ${oneLine(first.message)}\n`);
     }
     lastReported = first.message;
-    await backoff.pause();
+    await pauseAfterPoll(poll);
   }
 }
 

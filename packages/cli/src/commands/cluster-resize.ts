@@ -7,7 +7,7 @@ import { UserError } from "../errors.ts";
 import { withProgress } from "../moves/command.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
-import { PollBackoff } from "../waiting/poll-backoff.ts";
+import { pauseAfterPoll } from "../waiting/poll-pause.ts";
 
 /** One run of the command. */
 interface Resize {
@@ -129,15 +129,14 @@ async function startDrains(admin: Admin, brokers: readonly BrokerDescription[]):
 }
 
 async function waitForBroker({ context, admin }: Resize, nodeId: number, event: "start" | "stop") {
-  const backoff = new PollBackoff();
-  for (;;) {
+  for (let poll = 1; ; poll++) {
     const { brokers } = await admin.describeCluster();
     const isUp = brokers.some((broker) => broker.nodeId === nodeId && !broker.fenced);
     if (isUp === (event === "start")) return;
-    if (backoff.isFirstPoll) {
+    if (poll === 1) {
       context.stderr.write(`sordini: waiting for broker ${nodeId} to ${event}\n`);
     }
-    await backoff.pause();
+    await pauseAfterPoll(poll);
   }
 }
 

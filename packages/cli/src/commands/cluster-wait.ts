@@ -7,7 +7,7 @@ import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
-import { PollBackoff } from "../waiting/poll-backoff.ts";
+import { isLongWait, pauseAfterPoll } from "../waiting/poll-pause.ts";
 import { missingVoter, replacedVoters } from "../quorum/state.ts";
 
 interface Options {
@@ -37,16 +37,15 @@ export function clusterWait(context: Context): Command {
       await withClient(context, { command, timeoutMs: timeout }, async (client, deadline) => {
         const admin = client.admin();
         let lastReported = "";
-        const backoff = new PollBackoff();
-        for (;;) {
+        for (let poll = 1; ; poll++) {
           const { isReady, state } = await checkReadiness(admin, options);
           if (isReady) return write(context.stdout, `${state}\n`);
-          if (backoff.isLongWait && state !== lastReported) {
+          if (isLongWait(poll) && state !== lastReported) {
             context.stderr.write(`sordini: waiting: ${state}\n`);
             lastReported = state;
           }
           // The pause rejects only when the deadline has passed.
-          await backoff.pause(deadline).catch(() => {
+          await pauseAfterPoll(poll, deadline).catch(() => {
             throw new UserError(`timed out: ${state} (raise --timeout to wait longer)`);
           });
         }

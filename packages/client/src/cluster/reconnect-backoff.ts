@@ -1,11 +1,11 @@
-import { type Millis, quickRetryMs } from "@sordini/base";
+import { backoffMs, type Millis } from "@sordini/base";
 import type { ConnectError } from "@sordini/security";
 import { reconnectBackoffMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { withJitter } from "../retries/waiting.ts";
 
 /** With this factor, a broker that returns is noticed within about a third of its outage. */
-const growth = 1.3;
+const delays = { growth: 1.3, maxMs: reconnectBackoffMsMax };
 
 /**
  * Spaces all of a client's attempts to connect to one failing address. Between two attempts, a
@@ -14,7 +14,7 @@ const growth = 1.3;
  */
 export class ReconnectBackoff {
   readonly #runtime: Pick<Runtime, "clock" | "rng">;
-  #outage: { reason: ConnectError; delayMs: number; retryAtMs: Millis } | null = null;
+  #outage: { reason: ConnectError; attempts: number; retryAtMs: Millis } | null = null;
 
   constructor(runtime: Pick<Runtime, "clock" | "rng">) {
     this.#runtime = runtime;
@@ -26,13 +26,12 @@ export class ReconnectBackoff {
     if (outage === null) return null;
     const nowMs = this.#runtime.clock.monotonicMs();
     if (nowMs < outage.retryAtMs) return outage.reason;
-    outage.retryAtMs = nowMs + withJitter(this.#runtime.rng, outage.delayMs);
-    outage.delayMs = Math.min(outage.delayMs * growth, reconnectBackoffMsMax);
+    outage.retryAtMs = nowMs + withJitter(this.#runtime.rng, backoffMs(++outage.attempts, delays));
     return null;
   }
 
   failed(reason: ConnectError): void {
-    this.#outage ??= { reason, delayMs: quickRetryMs, retryAtMs: -Infinity };
+    this.#outage ??= { reason, attempts: 0, retryAtMs: -Infinity };
     this.#outage.reason = reason;
   }
 

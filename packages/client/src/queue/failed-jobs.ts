@@ -1,4 +1,5 @@
 import { inspect } from "node:util";
+import { backoffMs } from "@sordini/base";
 import { acknowledgeTypes, describeError, jobIdHeader } from "@sordini/model";
 import { needsSordini } from "../cluster/calls.ts";
 import { NonRetriableError, RetryAfter, SerializationError } from "../errors.ts";
@@ -71,8 +72,8 @@ export class FailedJobs {
       if (error.delayMs > 0) onFailed(needsSordini("RetryAfter"));
       return error.delayMs;
     }
-    const doubledMs = settings.backoffMsFirst * 2 ** Math.min(attempt - 1, 53);
-    return Math.ceil(withJitter(context.runtime.rng, Math.min(doubledMs, settings.backoffMsMax)));
+    const delays = { firstMs: settings.backoffMsFirst, growth: 2, maxMs: settings.backoffMsMax };
+    return Math.ceil(withJitter(context.runtime.rng, backoffMs(attempt, delays)));
   }
 
   /**

@@ -1,4 +1,4 @@
-import { type AbortSignalLike, sleep, type Timers } from "@sordini/base";
+import { type AbortSignalLike, backoffMs, sleep, type Timers } from "@sordini/base";
 import { ObjectStoreError } from "./object-store.ts";
 
 export interface RetryPorts {
@@ -15,10 +15,11 @@ export async function withRetries<T>(ports: RetryPorts, read: () => Promise<T>):
     } catch (error) {
       if (!(error instanceof ObjectStoreError) || attempt >= attemptsMax[error.kind]) throw error;
     }
-    await sleep(ports.timers, 25 * 2 ** attempt, ports.signal);
+    await sleep(ports.timers, backoffMs(attempt, delays), ports.signal);
   }
 }
 
+const delays = { firstMs: 50, growth: 2, maxMs: 3_200 };
 const attemptsMax = { missing: 1, misconfigured: 1, corrupt: 3, unavailable: 8 };
 
 /**

@@ -1,14 +1,14 @@
 import {
+  Backoff,
   isFailure,
   type Millis,
   type Offset,
   type RateLimitedLogger,
   type Rng,
-  sleep,
   type Timers,
+  withEqualJitter,
 } from "@sordini/base";
 import {
-  Backoff,
   type ClusterClock,
   type ClusterView,
   type Components,
@@ -23,6 +23,13 @@ import { ChunkReader, type ChunkReaderOptions } from "./chunk-reader.ts";
 import type { DeadLetterTopicOptions } from "./dead-letter-topic.ts";
 import { writeDeadLetters } from "./dead-letters.ts";
 import type { StateWriter } from "./state-writer.ts";
+
+const writeBackoff = {
+  firstMs: slowRetryMs / 4,
+  growth: 2,
+  maxMs: sweepIntervalMs,
+  jitter: withEqualJitter,
+};
 
 /** The services of a broker that the writing of dead letters uses. */
 export interface DeadLetterHost extends ChunkReaderOptions, DeadLetterTopicOptions {
@@ -94,11 +101,7 @@ export class DeadLetterWriter {
       },
       isClosed,
     };
-    const backoff = new Backoff({
-      minMs: slowRetryMs / 4,
-      maxMs: sweepIntervalMs,
-      rng: options.rng,
-    });
+    const backoff = new Backoff(this.#host);
     this.#isWriting = true;
     while (owesLetters(window)) {
       const ranges = window.pendingDeadLetters();
@@ -111,7 +114,7 @@ export class DeadLetterWriter {
         logMessage: "A share group's dead letters cannot be written, and will be retried",
         fields: { group: groupId, partition: leader.name, reason: problem.message },
       });
-      await sleep(this.#host.timers, backoff.next());
+      await backoff.pause(writeBackoff);
     }
     this.#isWriting = false;
     this.#failingSinceMs = null;

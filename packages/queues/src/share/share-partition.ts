@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type BoundedMap,
   type Budget,
   type Failure,
@@ -6,18 +7,15 @@ import {
   isFailure,
   type Millis,
   type Offset,
-  sleep,
   type Timer,
 } from "@sordini/base";
 import {
-  Backoff,
   boundsOf,
   downloading,
   type LeaderReplica,
   type PartitionFailure,
   readableEnd,
-  reconnectDelayMsMax,
-  reconnectDelayMsMin,
+  reconnectBackoff,
   type ReplicaObserver,
   sweepIntervalMs,
 } from "@sordini/broker/feature";
@@ -286,7 +284,7 @@ export class SharePartition implements ReplicaObserver {
   async #load(): Promise<void> {
     const { timers, rng } = this.#host;
     const { groupId, leader } = this.#options;
-    const backoff = new Backoff({ minMs: reconnectDelayMsMin, maxMs: reconnectDelayMsMax, rng });
+    const backoff = new Backoff({ timers, rng });
     const isClosed = () => this.isClosed;
     do {
       const { settings } = this.#context;
@@ -295,7 +293,7 @@ export class SharePartition implements ReplicaObserver {
       if ("window" in result) return this.#start(result.window, result.stored);
       this.#loadError = result;
       this.#notify();
-      await sleep(timers, backoff.next());
+      await backoff.pause(reconnectBackoff);
     } while (!this.isClosed && this.subscribers.size > 0);
     this.onEnded(noLocks);
   }

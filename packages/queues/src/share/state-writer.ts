@@ -1,10 +1,5 @@
-import { type Failure, type Rng, sleep, type Timers } from "@sordini/base";
-import {
-  Backoff,
-  busyPeerTimeoutMs,
-  reconnectDelayMsMax,
-  reconnectDelayMsMin,
-} from "@sordini/broker/feature";
+import { Backoff, type Failure, type Rng, type Timers } from "@sordini/base";
+import { busyPeerTimeoutMs, reconnectBackoff } from "@sordini/broker/feature";
 import type { SharePage, ShareProgress } from "@sordini/model";
 import { sharePagesPerWriteMax } from "../limits.ts";
 import type { LoadedShareState, SharePartitionRef, ShareStateStore } from "../queue-ports.ts";
@@ -124,7 +119,7 @@ export class StateWriter {
 
   async #send(pages: readonly SharePage[]): Promise<void> {
     const { store, groupId, partition, timers, rng, leaderEpoch, onFenced } = this.#options;
-    const backoff = new Backoff({ minMs: reconnectDelayMsMin, maxMs: reconnectDelayMsMax, rng });
+    const backoff = new Backoff({ timers, rng });
     const request = {
       kind: "writeShareState",
       groupId,
@@ -141,7 +136,7 @@ export class StateWriter {
       if (this.coordinatorError === null) return;
       if (this.coordinatorError.error === "FENCED_STATE_EPOCH")
         return onFenced(this.coordinatorError);
-      await sleep(timers, backoff.next());
+      await backoff.pause(reconnectBackoff);
     }
   }
 }

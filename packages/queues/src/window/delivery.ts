@@ -1,6 +1,6 @@
 // The states of one unfinished record, and the rules for changing them (docs/design/queues.md).
 
-import { type Millis, utf8Decode, utf8Encode } from "@sordini/base";
+import { backoffMs, type Millis, utf8Decode, utf8Encode } from "@sordini/base";
 import { acknowledgeTypes, type ShareGroupSettings } from "@sordini/model";
 import type { TypedSpan } from "./acknowledgements.ts";
 
@@ -190,8 +190,8 @@ function delayed(
   cause: { readonly delayMs: Millis | undefined; readonly reason: FailureReason | null },
   { now, settings, delayMsMax }: DeliveryContext,
 ): Delivery {
-  const backoffMs = settings.backoffMs * 2 ** (ready.deliveryCount - 1);
-  const delayMs = Math.min(cause.delayMs || Math.min(backoffMs, settings.backoffMsMax), delayMsMax);
+  const delays = { firstMs: settings.backoffMs, growth: 2, maxMs: settings.backoffMsMax };
+  const delayMs = Math.min(cause.delayMs || backoffMs(ready.deliveryCount, delays), delayMsMax);
   if (delayMs === 0) return ready;
   const reason = cause.reason && {
     name: shortened(cause.reason.name, retryErrorLengthsMax.name),

@@ -1,5 +1,5 @@
 import { setTimeout } from "node:timers/promises";
-import type { LogSink, NodeId } from "@sordini/base";
+import { backoffMs, type LogSink, type NodeId } from "@sordini/base";
 import { whenStopped } from "../stop-signals.ts";
 
 // If a server runs several brokers, the supervisor starts, restarts and stops their processes.
@@ -107,7 +107,8 @@ async function keepRunning(
     else onFirstReady(line);
     wasReady = true;
   };
-  let delayMs = timing.restartMsMin;
+  const delays = { firstMs: timing.restartMsMin, growth: 2, maxMs: timing.restartMsMax };
+  let restarts = 0;
   while (!stop.aborted) {
     const startMs = performance.now();
     const exit = await broker.run(stop, onReady);
@@ -117,12 +118,12 @@ async function keepRunning(
     if (exit.kind === "failed" && !wasReady) {
       return `Broker ${nodeId} failed to start: ${exit.reason}`;
     }
-    if (performance.now() - startMs >= timing.stableMs) delayMs = timing.restartMsMin;
+    if (performance.now() - startMs >= timing.stableMs) restarts = 0;
+    const delayMs = backoffMs(++restarts, delays);
     const reason = exit.kind === "clean" ? "its process was stopped" : exit.reason;
     log.warn("Restarting a broker whose process has exited", { broker: nodeId, reason, delayMs });
     const pause = setTimeout(delayMs, undefined, { signal: stop });
     await pause.catch(() => undefined); // The loop condition handles the abort.
-    delayMs = Math.min(2 * delayMs, timing.restartMsMax);
   }
   return null;
 }

@@ -1,3 +1,4 @@
+import { backoffMs } from "@sordini/base";
 import { movePollMsMax, movePollMsMin, movePollMsDefault } from "../../limits.ts";
 import * as is from "../../options/option-schemas.ts";
 import { checkOptionNames, checkTypes } from "../../options/options.ts";
@@ -8,6 +9,8 @@ import { OverallRate } from "./overall-rate.ts";
 
 /** A pause lasts at least this many times as long as a check, to limit the load on the cluster. */
 const pauseToCheckRatio = 4;
+/** The interval starts short, because a small partition moves within milliseconds. */
+const pauses = { firstMs: movePollMsMin, growth: 2, maxMs: movePollMsDefault };
 
 /** Validates the options of a call that waits. `others` names its further options. */
 export function checkWaitOptions(options: MoveWaitOptions, others: readonly string[] = []): void {
@@ -23,15 +26,14 @@ export async function pollUntilDone(
 ): Promise<void> {
   const { clock } = runtime;
   const rate = new OverallRate();
-  // The interval starts short, because a small partition moves within milliseconds.
-  for (let pauseMs = movePollMsMin; ; pauseMs = Math.min(2 * pauseMs, movePollMsDefault)) {
+  for (let poll = 1; ; poll++) {
     signal?.throwIfAborted();
     const startMs = clock.monotonicMs();
     const progress = await abortable(check(), signal);
     if (progress === null) return;
     const checkMs = clock.monotonicMs() - startMs;
-    const backoffMs = Math.min(pauseToCheckRatio * checkMs, movePollMsMax);
+    const minMs = Math.min(pauseToCheckRatio * checkMs, movePollMsMax);
     onProgress?.(rate.correct(progress, startMs));
-    await pause(runtime, Math.max(pauseMs, backoffMs), signal);
+    await pause(runtime, backoffMs(poll, { ...pauses, minMs }), signal);
   }
 }
