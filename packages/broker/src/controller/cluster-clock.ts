@@ -71,6 +71,11 @@ export class ClusterClock implements Clock {
     return localMs - this.#errorOf(localMs);
   }
 
+  /** How far `wallMs` may be behind. The cluster's time is late by the delay of a heartbeat. */
+  get lagMsMax(): Millis {
+    return this.#errorOf(this.local.wallMs()) === 0 ? 0 : estimateErrorMs;
+  }
+
   /** True unless other nodes have confirmed the local clock. Nothing may then expire by it. */
   get isSuspect(): boolean {
     const { agreement } = this.#reference;

@@ -128,7 +128,7 @@ export class Scheduler {
     if (time === null && request.changes.some(({ action }) => action !== "cancel"))
       return clockUnconfirmed;
     const rules = new RecordRules(view, topic);
-    const scope = { nowMs: time?.latestMs ?? 0, isImport };
+    const scope = { nowMs: time?.latestMs ?? 0, lagMsMax: clock.lagMsMax, isImport };
     const changes: ScheduleChange[] = [];
     const endMs = clock.monotonicMs() + call.timeoutMs;
     for (const change of request.changes) {

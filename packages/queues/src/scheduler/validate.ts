@@ -13,6 +13,8 @@ import type { AlterScheduleRequest, RequestedChange } from "./types.ts";
 
 interface Scope {
   readonly nowMs: Millis;
+  /** How far `nowMs` may be behind. A delay gets this much longer, so that it never ends early. */
+  readonly lagMsMax: Millis;
   readonly isImport: boolean;
 }
 
@@ -63,9 +65,11 @@ export function toChange(
   return reason === null ? { kind: action, id, job } : { kind: "invalid", reason };
 }
 
-function toJob(change: RequestedChange, { nowMs, isImport }: Scope): StoredJob | Failure {
+function toJob(change: RequestedChange, scope: Scope): StoredJob | Failure {
+  const { nowMs, lagMsMax, isImport } = scope;
   const { atMs, delayMs, deduplicateMs = 0, partition, key, value, headers } = change;
-  const dueMs = atMs === -1 ? nowMs + delayMs : Math.max(atMs, isImport ? 0 : nowMs);
+  const startMs = delayMs > 0 ? nowMs + lagMsMax : nowMs;
+  const dueMs = atMs === -1 ? startMs + delayMs : Math.max(atMs, isImport ? 0 : nowMs);
   if (atMs < -1 || delayMs < 0 || dueMs > dueMsMax) {
     const message = `The time (${atMs}) and the delay (${delayMs}) must be 0 to ${dueMsMax} ms`;
     return failure("INVALID_TIMESTAMP", message);

@@ -158,6 +158,19 @@ test.each([5_000, -5_000])(
   },
 );
 
+test("a delay that starts at the cluster's time allows for a late heartbeat", async () => {
+  const { small, process, queue, run, values, coordinator } = await start({});
+  await run(queue.cancel("first"));
+  const machine = coordinator().process as typeof process;
+  machine.clock = { rate: 1, wallOffsetMs: 30 * 86_400_000 };
+  await run(queue.add({ value: "delay" }, { delayMs: 1_000 }));
+  machine.clock = { rate: 1, wallOffsetMs: 0 };
+  await small.pass(1_500);
+  expect(await values()).toEqual([]);
+  await small.pass(1_000);
+  expect(await values()).toEqual(["delay"]);
+});
+
 test("an id is a duplicate until its time has passed, also after a restart", async () => {
   const { small, queue, run, values, coordinator } = await start(single);
   const add = async (value: string) =>
