@@ -22,3 +22,20 @@ export function startInParallel<T>(
     }
   });
 }
+
+/**
+ * Runs `startInParallel` and awaits every call. It then throws the earliest error, if there is one.
+ * A long action can use `isStopped` to end early once another one has failed.
+ */
+export async function eachInParallel<T>(
+  items: readonly T[],
+  action: (item: T, isStopped: () => boolean) => Promise<unknown>,
+  countMax = 8,
+): Promise<void> {
+  const errors: unknown[] = [];
+  const isStopped = (): boolean => errors.length > 0;
+  const call = async (item: T): Promise<void> => void (await action(item, isStopped));
+  const loops = startInParallel(items.values(), Math.min(countMax, items.length), call);
+  await Promise.all(loops.map((loop) => loop.catch((error: unknown) => errors.push(error))));
+  if (isStopped()) throw errors[0];
+}

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { eachInParallel } from "@sordini/base";
 import { counted } from "@sordini/base/counted";
 import type { GroupOffset } from "@sordini/client";
 import { portableMetadataOf } from "@sordini/model";
 import { appsAmong } from "@sordini/model/internal-topics";
 import { schemasTopic } from "@sordini/model/schemas";
-import { eachConcurrently } from "@sordini/object-storage/restore";
 import { describeManualCopy, describeReturn } from "./advice.ts";
 import { assessReturn, type ReturningGroup } from "./assess.ts";
 import { checkScheduled, checkTopics, queueNote, readBoth, stillMs } from "./checks.ts";
@@ -321,7 +321,7 @@ async function moveGroups(operator: Operator, clusters: Clusters, plan: Plan) {
 /** Runs `action` for every item, and returns the messages of those that failed. */
 async function collectProblems<T>(items: readonly T[], action: (item: T) => Promise<void>) {
   const problems: string[] = [];
-  await eachConcurrently(items, (item) =>
+  await eachInParallel(items, (item) =>
     action(item).catch((error: unknown) => problems.push(asMirrorError(error).message)),
   );
   return problems.sort();

@@ -1,8 +1,8 @@
 // Gathers the facts for `assess.ts` from both clusters.
 
+import { eachInParallel } from "@sordini/base";
 import { counted } from "@sordini/base/counted";
 import { SordiniError } from "@sordini/client";
-import { eachConcurrently } from "@sordini/object-storage/restore";
 import { reportTopic } from "./advice.ts";
 import { assessGroup, assessTopic, type PartitionFacts, type Returned } from "./assess.ts";
 import { Comparison } from "./comparison.ts";
@@ -46,7 +46,7 @@ export async function checkTopics(
       differs: false,
     })),
   );
-  await eachConcurrently(facts, async (each) => {
+  await eachInParallel(facts, async (each) => {
     each.differs = each.pair.copy.isMirror
       ? each.end <= each.stableEnd && (await new Comparison(clusters, each).hasDiverged(each))
       : await hasForeignWrites(clusters.source, each.pair, each);
@@ -86,7 +86,7 @@ export async function readBoth(clusters: Clusters, scope: GroupScope): Promise<G
 async function checkReturned(clusters: Clusters, pair: Pair, { copies, originals }: Groups) {
   const [results, groups] = [new Set<Returned>(), new Set<string>()];
   const matchedEnds: number[] = [];
-  await eachConcurrently(partitionsOf(pair.copy), async (at) => {
+  await eachInParallel(partitionsOf(pair.copy), async (at) => {
     const readers = [...copies.values()].filter((each) => offsetOf(each, at) >= 0);
     const offsets = readers.map((each) => offsetOf(each, at));
     const partition = new PartitionReturn(clusters, pair, at.partition);

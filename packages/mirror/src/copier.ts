@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { chunkBytesMax } from "@sordini/base";
+import { chunkBytesMax, eachInParallel } from "@sordini/base";
 import { SordiniError } from "@sordini/client";
 import type { FetchedBatches } from "@sordini/client/internal";
-import { eachConcurrently } from "@sordini/object-storage/restore";
 import { asMirrorError, MirrorError } from "./errors.ts";
 import { type Append, PartitionCopy } from "./partition-copy.ts";
 import { retryMs } from "./read.ts";
@@ -156,7 +155,7 @@ export class Copier {
       tasks.length === led.length ? fetchWaitMs : 0,
     );
     const fetched = new Map(tasks.map((task, index) => [task, results[index]]));
-    await eachConcurrently(ready, async (task) => {
+    await eachInParallel(ready, async (task) => {
       const result = fetched.get(task);
       if (result && bytesOf(result) > 0) task.servedAtMs = performance.now();
       try {

@@ -1,7 +1,7 @@
+import { eachInParallel } from "@sordini/base";
 import type { GroupOffset, TopicPartition } from "@sordini/client";
 import type { ListedGroup } from "@sordini/client/internal";
 import { portableMetadataOf } from "@sordini/model";
-import { eachConcurrently } from "@sordini/object-storage/restore";
 import { asMirrorError } from "./errors.ts";
 import { type Clusters, codeOf, nameOf, offsetIn, type Offsets, type Role } from "./side.ts";
 
@@ -38,7 +38,7 @@ export function offsetOf(group: Group | undefined, other: TopicPartition): numbe
 /** Reads all groups of one cluster. The map is sorted by name. */
 export async function readGroups(clusters: Clusters, role: Role, scope: GroupScope) {
   const groups: Group[] = [];
-  await eachConcurrently(await listGroups(clusters, role), async (listed) => {
+  await eachInParallel(await listGroups(clusters, role), async (listed) => {
     if (scope.only !== undefined && listed.group !== scope.only) return;
     groups.push(await readGroup(clusters, { ...listed, role }, scope));
   });
@@ -69,7 +69,7 @@ export async function copyGroups(
   const running = (await listGroups(clusters, "target")).filter(({ hasMembers }) => hasMembers);
   const moved = new Set(running.map(({ group }) => group));
   const problems: string[] = [];
-  await eachConcurrently(await listGroups(clusters, "source"), async (listed) => {
+  await eachInParallel(await listGroups(clusters, "source"), async (listed) => {
     // A queue's early workers must fail the promotion, or it would start without its offsets.
     if (listed.isQueue ? scope.isPolling : moved.has(listed.group)) return;
     if (unrelated.get(listed.group) === listed.hasMembers) return;

@@ -1,9 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { unreachable } from "@sordini/base";
+import { eachInParallel, unreachable } from "@sordini/base";
 import { inBytes, inLongTime } from "@sordini/base/amounts";
 import { counted } from "@sordini/base/counted";
 import { formatMirrorMark, restorePendingKey, restoreSourceKey } from "@sordini/model";
-import { eachConcurrently } from "@sordini/object-storage/restore";
 import { reportGroup } from "./advice.ts";
 import { type GroupFinding, hasFinding } from "./assess.ts";
 import { checkGroups, checkScheduled, checkTopics, queueNote, stillMs } from "./checks.ts";
@@ -37,7 +36,7 @@ export async function promote(
     refuseIfAny(problemsOf([...unpaired(found), ...(await checkTopics(clusters, found.promoted))]));
     return found;
   };
-  await eachConcurrently((await findTopics()).mirrors, (pair) => updateMirror(clusters, pair));
+  await eachInParallel((await findTopics()).mirrors, (pair) => updateMirror(clusters, pair));
   const { mirrors, promoted } = await findTopics();
   await operator.print(promoted.map(({ name }) => `${name} is already promoted.`));
   const ends = await copyRest(operator, clusters, mirrors);

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { eachInParallel } from "@sordini/base";
 import { inBytes } from "@sordini/base/amounts";
 import { counted } from "@sordini/base/counted";
 import { schemasTopic } from "@sordini/model/schemas";
-import { eachConcurrently } from "@sordini/object-storage/restore";
 import { checkTopics } from "./checks.ts";
 import { Copier } from "./copier.ts";
 import { asMirrorError, MirrorError, refuseIfAny } from "./errors.ts";
@@ -126,7 +126,7 @@ class RunningMirror {
     const before = await survey(clusters, topics);
     const creation = { clusterId: before.clusterId, sinceMs };
     const errors = new Map<string, MirrorError>();
-    await eachConcurrently([...before.missing, ...before.mirrors], (each) =>
+    await eachInParallel([...before.missing, ...before.mirrors], (each) =>
       ("copy" in each
         ? updateMirror(clusters, each)
         : createMirror(clusters, each, creation)

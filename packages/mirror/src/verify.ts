@@ -1,5 +1,5 @@
+import { eachInParallel } from "@sordini/base";
 import { counted } from "@sordini/base/counted";
-import { eachConcurrently } from "@sordini/object-storage/restore";
 import { freshCopyAdvice } from "./advice.ts";
 import { checkTopics } from "./checks.ts";
 import { Comparison } from "./comparison.ts";
@@ -33,7 +33,7 @@ export async function verify(
     return partitionsOf(pair.original).map(({ partition }) => ({ pair, partition, result }));
   });
   let doneCount = 0;
-  await eachConcurrently(checks, async (check) => {
+  await eachInParallel(checks, async (check) => {
     const difference = await new Comparison(clusters, check, check.result).findDifference();
     doneCount += 1;
     operator.showProgress(() => `${doneCount} of ${counted(checks.length, "partition")}`);

@@ -1,9 +1,9 @@
 // Restores the settings of the cluster and its groups, and the users, quotas and ACLs.
 
+import { eachInParallel } from "@sordini/base";
 import { type Acl, quotaEntityTypesByName, quotaKeysByName } from "@sordini/model";
 import { findAclMistake } from "@sordini/model/acls";
 import type { Backup } from "../format/backup.ts";
-import { eachConcurrently } from "./concurrency.ts";
 import type { RestorePlan } from "./plan.ts";
 import { chunksOf, hasCode, type RestorePorts } from "./ports.ts";
 
@@ -40,7 +40,7 @@ export async function restoreAccess(
 ): Promise<void> {
   const { admin } = target;
   const existing = new Set((await admin.describeUsers()).map(({ name }) => name));
-  await eachConcurrently(users, async (each) => {
+  await eachInParallel(users, async (each) => {
     if (existing.has(each.user)) note(`User "${each.user}" exists, and keeps its password`);
     else await target.restoreUser(each);
   });

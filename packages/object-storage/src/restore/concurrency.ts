@@ -1,4 +1,4 @@
-import { Fifo } from "@sordini/base";
+import { eachInParallel, Fifo } from "@sordini/base";
 
 /** Runs a task once its weight fits beside those of the running tasks. Tasks start in order. */
 export type Limiter = <T>(weight: number, task: () => Promise<T>) => Promise<T>;
@@ -29,25 +29,16 @@ export function limiterOf(capacity: number): Limiter {
   };
 }
 
-/**
- * Runs eight items at a time, or up to 64 if `sizeOf` shows that they have few bytes. After an
- * error, it starts no more and awaits the running ones.
- */
-export async function eachConcurrently<T>(
+/** Like `eachInParallel`, but runs up to 64 items at a time if they have few bytes. */
+export function eachBySize<T>(
   items: readonly T[],
   run: (item: T, isStopped: () => boolean) => Promise<unknown>,
-  sizeOf: (item: T) => number = () => Infinity,
+  sizeOf: (item: T) => number,
 ): Promise<void> {
-  const errors: unknown[] = [];
-  const isStopped = () => errors.length > 0;
   const limit = limiterOf(64);
-  const runs = items.map((item) =>
-    limit(Math.min(8, weightOf(sizeOf(item))), async () => {
-      if (!isStopped()) await run(item, isStopped).catch((error: unknown) => errors.push(error));
-    }),
-  );
-  await Promise.all(runs);
-  if (isStopped()) throw errors[0];
+  const runOnceItFits = (item: T, isStopped: () => boolean) =>
+    limit(Math.min(8, weightOf(sizeOf(item))), async () => isStopped() || run(item, isStopped));
+  return eachInParallel(items, runOnceItFits, 64);
 }
 
 /** Returns 1 for each 128 KiB or part of it. Below that size, latency dominates a request. */

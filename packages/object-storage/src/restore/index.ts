@@ -4,7 +4,6 @@ export * from "./ports.ts";
 export * from "./run.ts";
 export * from "./verify.ts";
 export { copyRecords, fillersOf, plainBatchOf } from "./copy-records.ts";
-export { eachConcurrently } from "./concurrency.ts";
 export { contentOf, isAppHeaderBatch, withNewTopicIds } from "./streams.ts";
 export { storedPartitionsOf } from "./read-partition.ts";
 export { listClusterIds } from "../format/cluster-ids.ts";

@@ -1,4 +1,4 @@
-import { counted, type TopicId } from "@sordini/base";
+import { counted, eachInParallel, type TopicId } from "@sordini/base";
 import { cliFlags } from "@sordini/base/commands";
 import {
   isMirrorMark,
@@ -9,7 +9,6 @@ import {
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { Backup, BackupGap, BackupTopic } from "../format/backup.ts";
 import { type BackupChoice, checkNewest, chooseBackup, findPredecessor } from "./choose.ts";
-import { eachConcurrently } from "./concurrency.ts";
 import { chunksOf, hasCode, type NewTopic, RestoreError, type RestorePorts } from "./ports.ts";
 import { getLossReport, withLosses } from "../format/loss-report.ts";
 import { withRetries } from "../format/retries.ts";
@@ -79,7 +78,7 @@ export async function planRestore(
     .filter(({ name }) => name !== scheduledRecordsTopic && name === (request.topic ?? name))
     .filter(({ name }) => !isInUse || isFromWholeRestore(backup, present.get(name)));
   const topics: PlannedTopic[] = [];
-  await eachConcurrently([...sources.entries()], async ([index, source]) => {
+  await eachInParallel([...sources.entries()], async ([index, source]) => {
     const name = request.as ?? source.name;
     const existing = present.get(name);
     const origin = `${backup.id}/${source.topicId}`;

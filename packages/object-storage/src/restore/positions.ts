@@ -1,9 +1,8 @@
 // Restores what refers to the records of a topic: offsets and queue progress.
 
-import type { Offset, TopicId } from "@sordini/base";
+import { eachInParallel, type Offset, type TopicId } from "@sordini/base";
 import { type GroupBackup, type ShareBackup, portableMetadataOf } from "@sordini/model";
 import type { Backup, BackupTopic } from "../format/backup.ts";
-import { eachConcurrently } from "./concurrency.ts";
 import { chunksOf, type RestorePorts } from "./ports.ts";
 
 export interface CreatedTopic {
@@ -64,7 +63,7 @@ export async function rewindSubscribers(
   });
   const listed = await target.admin.listGroups();
   const running = listed.filter(({ type, state }) => type !== "share" && state !== "Empty");
-  await eachConcurrently(running, async ({ group: groupId }) => {
+  await eachInParallel(running, async ({ group: groupId }) => {
     const saved = savedOffsets.get(groupId)?.filter((each) => each.topicId === source.topicId);
     const savedPartitions = new Set(saved?.map(({ partition }) => partition));
     const offsets = starts.filter(({ partition }) => !savedPartitions.has(partition));

@@ -1,7 +1,7 @@
 // Every step can be repeated, so a restore resumes by running again
 // (docs/design/backup.md#restore).
 
-import { coordinatorPartitionOf, type Offset, type TopicId } from "@sordini/base";
+import { coordinatorPartitionOf, eachInParallel, type Offset, type TopicId } from "@sordini/base";
 import {
   type RestoredRecords,
   restorePendingKey,
@@ -11,7 +11,7 @@ import {
 import { schemasTopic } from "@sordini/model/schemas";
 import type { BackupPartition } from "../format/backup.ts";
 import { restoreAccess, restoreConfigs } from "./cluster-state.ts";
-import { eachConcurrently } from "./concurrency.ts";
+import { eachBySize } from "./concurrency.ts";
 import { copyRecords } from "./copy-records.ts";
 import { whilePinned } from "./pin.ts";
 import { restoreJobs } from "./jobs.ts";
@@ -87,7 +87,7 @@ class Restore {
   }
 
   #createTopics(): Promise<void> {
-    return eachConcurrently(this.#plan.topics, async (topic) => {
+    return eachInParallel(this.#plan.topics, async (topic) => {
       this.#ports.signal?.throwIfAborted();
       const { source, definition, existing } = topic;
       const isOpen = existing?.isPending === false;
@@ -102,7 +102,7 @@ class Restore {
     for (const topic of replacesDeleted ? this.#pending.values() : []) {
       await rewindSubscribers(this.#ports, backup, topic);
     }
-    await eachConcurrently(backup.groups, (group) => {
+    await eachInParallel(backup.groups, (group) => {
       const ids = new Set([...group.offsets, ...group.shares].map(({ topicId }) => topicId));
       const names = [...ids].flatMap((id) => this.#pending.get(id)?.name ?? []);
       return this.#problems.attempt(names, () => restoreGroup(this.#ports, group, this.#pending));
@@ -118,7 +118,7 @@ class Restore {
     const partitionsOf = (topic: CreatedTopic) =>
       storedPartitionsOf(this.#source, backup, topic.source);
     const shards = Map.groupBy(this.#pending, ([id]) => coordinatorPartitionOf(id, sources.length));
-    await eachConcurrently(sources, (source) => {
+    await eachInParallel(sources, (source) => {
       const topics = new Map(shards.get(source.partition));
       const names = Array.from(topics.values(), ({ name }) => name);
       const scope = { topics, problems, partitionsOf };
@@ -133,7 +133,7 @@ class Restore {
       const unfinished = new Set(sources);
       return sources.map((source) => ({ topic, source, unfinished }));
     });
-    return eachConcurrently(
+    return eachBySize(
       partitions,
       ({ topic, source, unfinished }, isStopped) =>
         this.#problems.attempt([topic.name], async () => {

@@ -1,5 +1,5 @@
 import type { Backup } from "../format/backup.ts";
-import { eachConcurrently } from "./concurrency.ts";
+import { eachBySize } from "./concurrency.ts";
 import type { SourcePorts } from "./ports.ts";
 import {
   describeLoss,
@@ -28,7 +28,7 @@ export async function verifyBackup(
   const partitions = backup.topics.flatMap((topic) =>
     storedPartitionsOf(limited, backup, topic).map((source) => ({ topic, source })),
   );
-  await eachConcurrently(
+  await eachBySize(
     partitions,
     async ({ topic, source }, isStopped) => {
       let lastFile = "";
