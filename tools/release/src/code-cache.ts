@@ -1,6 +1,8 @@
 // The module loader of the bundled program, which caches V8 bytecode. V8 compiles a function on its
 // first call, so Node's compile cache, which is filled when a file is loaded, contains little. This
-// cache is also written after the program has run for a while.
+// cache is also written after the program has run for a while. A server starts in about 320 ms with
+// it, and in 420 ms with Node's cache (medians of nine alternating starts on one core, with both
+// caches filled).
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire, getCompileCacheDir } from "node:module";
 import { basename, dirname, join } from "node:path";

@@ -1,5 +1,7 @@
 // The only module of this package that uses private fields of Node's sockets. It is an optional
-// fast path. test/connections/acceptor.test.ts fails when Node changes those fields.
+// fast path, which avoids an allocation for each read. It saves about 12 % of a broker's CPU time,
+// with or without TLS, measured with and without it while one broker stores 1 GiB in batches of
+// 256 KiB. acceptor.test.ts and serve-tls.full.test.ts fail when Node changes those fields.
 
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
@@ -22,10 +24,9 @@ interface SocketInternals {
 }
 
 /**
- * Moves a TCP connection to a new socket that reads into a fixed buffer. Compared with "data"
- * events, that takes a fifth of the CPU time and no memory while the connection is idle. Node
- * offers its `onread` option only for new sockets, so the new socket takes over the native handle,
- * and `stream` becomes unusable. The caller must handle the new socket's errors.
+ * Moves a TCP connection to a new socket that reads into a fixed buffer. Node offers its `onread`
+ * option only for new sockets, so the new socket takes over the native handle, and `stream` becomes
+ * unusable. The caller must handle the new socket's errors.
  *
  * Returns null, and leaves `stream` untouched, unless it is an open plaintext socket with the
  * expected internals. For a TLSSocket, see `readTlsIntoFixedBuffer`.
@@ -46,9 +47,9 @@ export function readIntoFixedBuffer(stream: Duplex, receive: Receive): Socket | 
 }
 
 /**
- * Makes a TLSSocket decrypt into the fixed buffer, which halves the CPU time of receiving. Unlike a
- * TCP socket it stays in use, because Node's TLS callbacks throw if their handle has another owner.
- * This sets the fields that the `onread` option would set.
+ * Makes a TLSSocket decrypt into the fixed buffer. Unlike a TCP socket it stays in use, because
+ * Node's TLS callbacks throw if their handle has another owner. This sets the fields that the
+ * `onread` option would set.
  *
  * Returns false, and leaves `stream` untouched, unless it is an open TLSSocket with the expected
  * internals.

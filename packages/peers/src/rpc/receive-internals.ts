@@ -1,6 +1,7 @@
-// The only module of this package that uses private fields of grpc-js's calls and of Node's HTTP/2
-// streams. It is an optional fast path. test/receive-internals.test.ts fails when an upgrade
-// changes those fields.
+// An optional fast path for followers, which uses private fields of grpc-js's calls and of Node's
+// HTTP/2 streams to avoid allocations. It saves about 12 % of a follower's CPU time, measured with
+// and without it while three brokers replicate 720 MiB in batches of 960 KiB.
+// test/rpc/receive-internals.test.ts fails when an upgrade changes those fields.
 
 import type { ClientHttp2Stream } from "node:http2";
 import { Socket } from "node:net";

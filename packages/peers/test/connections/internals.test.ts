@@ -111,6 +111,15 @@ test.each([
   expect(() => resumeReading(far)).not.toThrow();
 });
 
+test("a socket's handle counts the bytes of a pending write", async () => {
+  const [near, far] = await tcpPair();
+  onTestFinished(() => [near, far].forEach((socket) => socket.destroy()));
+  const handle = Reflect.get(far, "_handle") as { readonly writeQueueSize?: number };
+  expect(handle.writeQueueSize).toBe(0);
+  far.write(Buffer.alloc(64 << 20)); // This is more than the kernel's buffers accept.
+  expect(handle.writeQueueSize).toBeGreaterThan(0);
+});
+
 test("a socket is read again only when its pending write has ended", async () => {
   const handle = { writeQueueSize: 1, readStart: vi.fn() };
   resumeReading(Object.assign(new Duplex(), { _handle: handle }));
