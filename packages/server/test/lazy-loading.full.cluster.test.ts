@@ -7,7 +7,9 @@ const tracingHook = `
   import { registerHooks } from "node:module";
   registerHooks({ load: (url, context, next) => (console.error(url), next(url, context)) });
 `;
-const httpModules = ["/hono/", "/@hono/", "/@prometheus-io/", "/src/http/", "/src/metrics/"];
+/** A broker without a listener still serves the delegated requests of other brokers. */
+const ownHttpModules = "/packages/http/src/(?!delegation/)";
+const httpModules = ["/hono/", "/@hono/", "/@prometheus-io/", ownHttpModules, "/src/metrics/"];
 
 test.each([
   [false, []],
@@ -23,7 +25,7 @@ test.each([
   });
   await cluster.node(1).start({ program: join(import.meta.dirname, "../bin/server.js") });
   await cluster.node(1).stop();
-  const isLoaded = (path: string) => lines.some((line) => line.includes(path));
+  const isLoaded = (pattern: string) => lines.some((line) => new RegExp(pattern).test(line));
   expect(isLoaded("/server/src/broker-node.ts")).toBe(true);
   expect(httpModules.filter(isLoaded)).toEqual(expected);
   // Only the first request to the console or the registry loads the SDK.

@@ -145,7 +145,7 @@ test("the SDK can be installed alone, and its stack traces point to its sources"
   shell.runCleanly("npm", "install", ...pathsOf(client));
   shell.write("wrong.cjs", 'new (require("@sordini/client").Client)({ bootstrap: "" });');
   const { stderr } = shell.run("node", "--enable-source-maps", "wrong.cjs");
-  expect(stderr).toMatch(/at new Client \(.*packages\/client\/src\/client\.ts:\d+/);
+  expect(stderr).toMatch(/at new Client \(.*packages\/client\/src\/api\/client\.ts:\d+/);
   const load = (entry: string) => shell.run("node", "--eval", `require("${client.name}/${entry}")`);
   expect(["avro", "json-schema", "postgres"].map((entry) => load(entry).status)).toEqual([0, 0, 0]);
   expect(load("protobuf").stderr).toContain("Cannot find module '@bufbuild/protobuf'");
