@@ -14,6 +14,13 @@ import { unlessReplaced } from "./replacement.ts";
 type Routed = Outcome & { readonly coordinatorId: number };
 type Send<R> = (address: Address, timeoutMs: number) => Promise<R>;
 
+/** How long a request is retried. */
+interface Retries {
+  readonly retryMs: number;
+  /** Returns true once no caller waits for the response, which ends the retries early. */
+  readonly isAbandoned: () => boolean;
+}
+
 /** Retries must end well before the coordinator forgets a writer, which takes 15 minutes. */
 const retryMsMax = 5 * 60_000;
 
@@ -22,7 +29,7 @@ const retryMsMax = 5 * 60_000;
  * them, by default for requestTimeoutMs. On Apache Kafka, they reject with UNSUPPORTED_VERSION.
  */
 export class SchedulerRoute {
-  /** Why the current request is being retried, or null if it is not. */
+  /** Why the current `alter` is being retried, or null if it is not. */
   lastError: SordiniError | null = null;
   readonly #context: LeadersContext;
   readonly #topic: string;
@@ -34,14 +41,14 @@ export class SchedulerRoute {
   }
 
   /** Sends AlterSchedule. The coordinator recognizes a retry by its sequence number. */
-  alter(request: Omit<Body<typeof alterSchedule>, "timeoutMs">, retryMs?: number) {
+  alter(request: Omit<Body<typeof alterSchedule>, "timeoutMs">, retries?: Retries) {
     const { connections, requestTimeoutMs } = this.#context.brokers;
     return this.#retry((address, leftMs) => {
       // The other half is for a second attempt, in case the connection was dropped silently.
       const timeoutMs = Math.min(leftMs, requestTimeoutMs / 2);
       const body = { ...request, timeoutMs: Math.ceil(timeoutMs * 0.8) };
       return connections.request(address, { api: alterSchedule, body, timeoutMs });
-    }, retryMs);
+    }, retries).finally(() => (this.lastError = null));
   }
 
   /** Counts the topic's scheduled records. */
@@ -54,10 +61,16 @@ export class SchedulerRoute {
     return this.#context.brokers.connections.request(address, request);
   };
 
-  async #retry<R extends Routed>(send: Send<R>, retryMs?: number): Promise<R> {
+  async #retry<R extends Routed>(send: Send<R>, retries?: Retries): Promise<R> {
     const { brokers, runtime, signal, wait, topicTimeoutMs } = this.#context;
-    const timeoutMs = Math.min(retryMs ?? brokers.callTimeoutMs(this.#context), retryMsMax);
-    const onFailed = (error: SordiniError): void => void (this.lastError = error);
+    const timeoutMs = Math.min(
+      retries?.retryMs ?? brokers.callTimeoutMs(this.#context),
+      retryMsMax,
+    );
+    const onFailed = (error: SordiniError): void => {
+      if (retries?.isAbandoned()) throw error;
+      this.lastError = error;
+    };
     const { isSordini } = await retryCall(this.#context, { timeoutMs, onRetry: onFailed }, () =>
       abortable(brokers.capabilities(), signal),
     );
@@ -78,7 +91,7 @@ export class SchedulerRoute {
     };
     return retryCall(this.#context, { timeoutMs, onRetry }, (deadline) =>
       abortable(this.#attempt(send, deadline), signal),
-    ).finally(() => (this.lastError = null));
+    );
   }
 
   async #attempt<R extends Routed>(send: Send<R>, deadline: Deadline): Promise<R> {

@@ -141,19 +141,19 @@ export class DelayedJobs {
   }
 
   #prepare(framing: Framing): Promise<void> {
-    const { runtime, brokers } = this.#context;
+    const { runtime, deliveryTimeoutMs } = this.#context;
     const { signal } = this.#closed;
     const wait = new Wait(runtime.clock);
-    const times = { timeoutMs: brokers.requestTimeoutMs, sinceMs: wait.sinceMs };
+    const times = { timeoutMs: deliveryTimeoutMs, sinceMs: wait.sinceMs };
     const prepared = framing.prepare({ runtime, wait, signal, ...times });
     return new WaitReporter(runtime).during(wait, prepared);
   }
 
   /** Caches the topic's metadata, after whatever the earlier calls are waiting for. */
   async #lookUp(): Promise<void> {
-    const { metadata, brokers, topic } = this.#context;
+    const { metadata, deliveryTimeoutMs, topic } = this.#context;
     await this.#preparing;
-    const lookup = { metadata, timeoutMs: brokers.requestTimeoutMs, signal: this.#closed.signal };
+    const lookup = { metadata, timeoutMs: deliveryTimeoutMs, signal: this.#closed.signal };
     await findPartitionCount(lookup, topic.name);
   }
 

@@ -147,7 +147,7 @@ export class ScheduledRecords {
     for (let next = this.#waiting.first; next !== undefined; next = this.#waiting.first) {
       if (bytes > 0 && bytes + next.sizeBytes > requestBytesMax) break;
       this.#shift();
-      if (next.signal?.aborted || next.isAbandoned?.()) continue;
+      if (isAbandoned(next)) continue;
       calls.push(next);
       bytes += next.sizeBytes;
     }
@@ -161,7 +161,8 @@ export class ScheduledRecords {
     const { runtime, brokers } = this.#context;
     const lastEndMs = Math.max(...calls.map(({ endMs = 0 }) => endMs));
     const retryMs = Math.max(brokers.requestTimeoutMs, lastEndMs - runtime.clock.monotonicMs());
-    const { results } = await this.#route.alter(request, retryMs);
+    const retries = { retryMs, isAbandoned: () => calls.every(isAbandoned) };
+    const { results } = await this.#route.alter(request, retries);
     calls.forEach(({ resolve, reject }, i) => {
       const result = results[i];
       if (result?.errorCode === 0) resolve(result);
@@ -174,6 +175,10 @@ export class ScheduledRecords {
     this.#waitingBytes -= call.sizeBytes;
     return call;
   }
+}
+
+function isAbandoned(call: CallOptions): boolean {
+  return call.signal?.aborted === true || call.isAbandoned?.() === true;
 }
 
 function bytesOf(bytes: RecordBytes): Uint8Array | null {
