@@ -71,9 +71,15 @@ export class ClusterClock implements Clock {
     return localMs - this.#errorOf(localMs);
   }
 
-  /** How far `wallMs` may be behind. The cluster's time is late by the delay of a heartbeat. */
+  /**
+   * How far `latestMs` of `confirmedTime` may be behind. Unless it is the local clock, it is the
+   * cluster's time, which is late by the delay of a heartbeat.
+   */
   get lagMsMax(): Millis {
-    return this.#errorOf(this.local.wallMs()) === 0 ? 0 : estimateErrorMs;
+    if (!("offsetMs" in this.#reference)) return 0;
+    const localMs = this.local.wallMs();
+    const isBehind = this.monotonicMs() + this.#reference.offsetMs - localMs > estimateErrorMs;
+    return isBehind || this.#errorOf(localMs) !== 0 ? estimateErrorMs : 0;
   }
 
   /** True unless other nodes have confirmed the local clock. Nothing may then expire by it. */

@@ -311,7 +311,8 @@ export class SharePartition implements ReplicaObserver {
         this.#writeAtMs = Infinity;
         if (!window.hasChanges && writtenEpoch === leader.state.leaderEpoch) return null;
         writtenEpoch = leader.state.leaderEpoch;
-        const wallMs = clock.confirmedTime()?.latestMs ?? null;
+        const time = clock.confirmedTime();
+        const wallMs = time === null ? null : time.latestMs + clock.lagMsMax;
         const changes = window.takeChanges({ now: clock.monotonicMs(), wallMs });
         const { start, next, counts } = changes.progress;
         const lastEpoch = leader.epochOf(Math.max(next - 1, window.jobs.lastRemoved));

@@ -158,11 +158,14 @@ test.each([5_000, -5_000])(
   },
 );
 
-test("a delay that starts at the cluster's time allows for a late heartbeat", async () => {
+test.each([
+  ["far ahead", 30 * 86_400_000],
+  ["a little behind", -5_000],
+])("a delay allows for a late heartbeat if the broker's clock is %s", async (_, wallOffsetMs) => {
   const { small, process, queue, run, values, coordinator } = await start({});
   await run(queue.cancel("first"));
   const machine = coordinator().process as typeof process;
-  machine.clock = { rate: 1, wallOffsetMs: 30 * 86_400_000 };
+  machine.clock = { rate: 1, wallOffsetMs };
   await run(queue.add({ value: "delay" }, { delayMs: 1_000 }));
   machine.clock = { rate: 1, wallOffsetMs: 0 };
   await small.pass(1_500);
@@ -222,6 +225,22 @@ test("delayed calls wait through an outage for deliveryTimeoutMs, as a send does
   expect(await run(calls)).toMatchObject([{ value: true }, added, added]);
   await small.pass(1_000);
   expect((await values()).map(String).toSorted()).toEqual(["first", "queued"]);
+});
+
+test("a delayed job is not retried after its caller has aborted", async () => {
+  const { small, process, queue, run, values, coordinator } = await start(single);
+  await run(queue.cancel("first"));
+  const node = coordinator();
+  node.kill();
+  const aborting = new AbortController();
+  void process.sleep(1_000).then(() => aborting.abort());
+  const added = queue.add({ value: "aborted" }, { delayMs: 1, signal: aborting.signal });
+  expect(await run(Promise.allSettled([added]))).toMatchObject([{ status: "rejected" }]);
+  await small.pass(40_000);
+  node.start();
+  await run(queue.add({ value: "later" }, { delayMs: 1 }));
+  await small.pass(1_000);
+  expect(await values()).toEqual(["later"]);
 });
 
 test("a delayed call that times out names the last error", async () => {
