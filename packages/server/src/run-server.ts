@@ -155,25 +155,29 @@ interface Output {
 /**
  * Runs a server and restarts it whenever it requests that. Resolves to null once it is stopped, or
  * to the reason for a fatal failure. An error in the first start is thrown. A failed restart is
- * retried, because the disk space that triggered it may have been used up again
+ * retried, because the disk space that triggered it may have been used up again. Restarts are at
+ * least `retryMs` apart, because a disk may have enough space for a start but not for running
  * (docs/design/storage.md#full-disks).
  */
 export async function runWithRestarts(
   run: () => Promise<ServerEnd>,
   { log, stop, retryMs = restartRetryMs }: RestartOptions,
 ): Promise<string | null> {
+  // The loop condition handles an abort.
+  const pause = (ms: number) => setTimeout(ms, undefined, { signal: stop }).catch(() => undefined);
   for (let isFirst = true; !stop.aborted;) {
     try {
+      const nextStartMs = performance.now() + retryMs;
       const end = await run();
       if (end.kind === "stopped") return null;
       if (end.kind === "failed") return end.reason;
       log.warn("Restarting the server", { reason: end.reason });
+      if (!isFirst) await pause(Math.max(0, nextStartMs - performance.now()));
       isFirst = false;
     } catch (error) {
       if (isFirst || !(error instanceof ServerError)) throw error;
       log.warn("Failed to restart the server; retrying", { reason: error.message, retryMs });
-      const pause = setTimeout(retryMs, undefined, { signal: stop });
-      await pause.catch(() => undefined); // The loop condition handles the abort.
+      await pause(retryMs);
     }
   }
   return null;

@@ -47,3 +47,14 @@ test("a stop signal cancels the wait before a retry", async () => {
   const options = { log, stop: stopping.signal, retryMs: 60_000 };
   expect(await runWithRestarts(run, options)).toBeNull();
 });
+
+test("a restarted server that requests another restart at once has to wait", async () => {
+  const stopping = new AbortController();
+  let count = 0;
+  const run = async (): Promise<ServerEnd> => {
+    if (++count === 2) setImmediate(() => stopping.abort());
+    return count > 2 ? stopped : restart;
+  };
+  await runWithRestarts(run, { log, stop: stopping.signal, retryMs: 60_000 });
+  expect(count).toBe(2);
+});
