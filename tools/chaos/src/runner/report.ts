@@ -170,13 +170,14 @@ function violationsOfRun(outcome: RunOutcome): string[] {
 /** Formats the report for the terminal. */
 export function describeReport(report: RunReport): string {
   const { comparedBytes, comparedPartitions } = report;
+  const compared = `${comparedBytes} bytes equal, ${comparedPartitions} partitions`;
   return describeRun(report, [
     ...report.workloads.flatMap(({ rows }) => rows),
     ...report.skipped.map(({ fault, reason }): Row => ["SKIPPED", `${fault}: ${reason}`]),
     // A scenario with its own steps has no calm phases and no episodes.
     ...(report.calmMs === 0 ? [] : rowsOfFaults(report)),
     ["reader restarts", String(report.tailRestarts)],
-    ["replicas", `${comparedBytes} bytes equal, ${comparedPartitions} partitions`],
+    ["replicas", comparedPartitions === 0 ? "not compared" : compared],
     ["history", report.historyPath],
     ["report", report.reportPath],
   ]);

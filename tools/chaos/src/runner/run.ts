@@ -131,6 +131,7 @@ async function finish(scenario: Scenario, context: RunContext, tail: TailReader)
   const { environment, cluster, client, clusterView, load, view } = context;
   let readError = await errorMessageOf(async () => {
     await environment.heal();
+    for (const workload of scenario.workloads) await workload.afterFaults?.();
     await load.stop();
     await clusterView.untilAllInSync(inSyncMsMax);
     // Corruption is injected into preferred leaders, so the readers must fetch from them.

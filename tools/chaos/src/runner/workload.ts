@@ -59,6 +59,8 @@ export interface Workload extends AsyncDisposable {
   beforeFaults?(kinds: readonly FaultKind[]): Promise<void>;
   /** Rejects unless the clients make new progress. */
   untilProgress(): Promise<void>;
+  /** Is called once all faults are healed, while the plain load still runs. */
+  afterFaults?(): Promise<void>;
   /** Lets the clients complete their work. The cluster is healed and the plain load has stopped. */
   finish(): Promise<void>;
   /** Checks the results while the cluster still runs. It is also called after an error. */

@@ -8,6 +8,7 @@ import { repository, serverProgramIn } from "@sordini/toolkit/install-commit";
 import { replicated } from "../cluster/cluster-view.ts";
 import type { Workload } from "../runner/workload.ts";
 import type { Group } from "../workloads/groups/group.ts";
+import { keepAllCommits } from "../workloads/groups/offsets-log.ts";
 import type { Backup, BucketWorkload } from "./bucket-workload.ts";
 import type { UpgradeContext } from "./context.ts";
 import type { NewFeatures } from "./new-features.ts";
@@ -30,6 +31,7 @@ const inSyncMsMax = 60_000;
 /** Takes a cluster of the old version through all phases. Throws if a workload stalls. */
 export async function runSteps(parts: Roll): Promise<void> {
   const { client, old, group, features } = parts;
+  await keepAllCommits(client);
   group.add("sordini", "old-sdk", old.directory);
   group.add("kafkajs");
   await runPhase(parts, "All nodes run the old version");

@@ -26,7 +26,7 @@ const settings = {
   "offsets.topic.num.partitions": "6",
   "transaction.state.log.num.partitions": "6",
   "log.retention.check.interval.ms": "500",
-  "log.cleaner.enable": "false", // The group's checkers need every commit.
+  "log.cleaner.enable": "true", // Each version must open the segments that the other has cleaned.
   // Each version then also starts from the metadata snapshots of the other.
   "metadata.log.max.record.bytes.between.snapshots": "65536",
 };

@@ -9,6 +9,14 @@ import type { StoredCommit } from "./events.ts";
 
 const offsetsTopic = "__consumer_offsets";
 
+/** Keeps the cleaner away from the commits, in a cluster that compacts its other topics. */
+export async function keepAllCommits(client: Client): Promise<void> {
+  const admin = client.admin();
+  await admin.listGroupOffsets("unused"); // The search for a coordinator creates the topic.
+  const resource = { type: "topic", name: offsetsTopic } as const;
+  await admin.alterConfigs([{ resource, key: "min.compaction.lag.ms", value: "86400000" }]);
+}
+
 /** Returns every commit in log order. The log must not have been compacted. */
 export async function readCommits(client: Client): Promise<readonly StoredCommit[]> {
   await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });

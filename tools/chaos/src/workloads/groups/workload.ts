@@ -108,6 +108,11 @@ export class GroupsWorkload implements Workload {
     this.#stableSinceMs = Date.now();
   }
 
+  /** A short run still covers every lineup, and so the changes of the group's protocol. */
+  async afterFaults(): Promise<void> {
+    while (this.#lineupIndex + 1 < this.#lineups.lineups.length) await this.#changeLineup();
+  }
+
   finish(): Promise<void> {
     return this.group.finish();
   }
@@ -131,13 +136,17 @@ export class GroupsWorkload implements Workload {
     await this.group?.[Symbol.asyncDispose]();
   }
 
-  /** Replaces all members while the group is consuming, which may change its protocol (KIP-848). */
   async #changeLineupIfDue(): Promise<void> {
     const { lineups, lineupMs } = this.#lineups;
     const index = this.#lineupIndex + 1;
-    const lineup = lineups[index];
-    if (lineup === undefined || (Date.now() - this.#startedMs) / lineupMs < index) return;
-    this.#lineupIndex = index;
+    if (index >= lineups.length || (Date.now() - this.#startedMs) / lineupMs < index) return;
+    await this.#changeLineup();
+  }
+
+  /** Replaces all members while the group is consuming, which may change its protocol (KIP-848). */
+  async #changeLineup(): Promise<void> {
+    this.#lineupIndex += 1;
+    const lineup = this.#lineups.lineups[this.#lineupIndex] as readonly MemberClient[];
     this.#context.view.log(`${groupSize} members of ${lineup.join(", ")}`);
     const { group } = this;
     const old = group.running;
