@@ -1,4 +1,4 @@
-import { chunkBytesMax, type Offset } from "@sordini/base";
+import { chunkBytesMax, type Offset, totalBytesOf } from "@sordini/base";
 import { baseOffsetAt, batchSizeAt, countsOf, nextOffsetAt, recordCountAt } from "@sordini/records";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
@@ -81,7 +81,7 @@ function withRecords(read: ReadResult): ReadResult | null {
     if (start < bytes.length) recordSets.push(bytes.subarray(start));
   }
   if (recordSets.length === 0) return null;
-  const sizeBytes = recordSets.reduce((sum, { length }) => sum + length, 0);
+  const sizeBytes = totalBytesOf(recordSets);
   return { ...read, recordSets, sizeBytes, nextOffset, counts: undefined };
 }
 

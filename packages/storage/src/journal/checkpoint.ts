@@ -1,4 +1,11 @@
-import { ByteReader, ByteWriter, type Crc32c, crc32c, type Timers } from "@sordini/base";
+import {
+  ByteReader,
+  ByteWriter,
+  type Crc32c,
+  crc32c,
+  type Timers,
+  totalBytesOf,
+} from "@sordini/base";
 import { logsPerTickMax } from "../limits.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError, type Files, readWhole, replaceFile } from "../ports/files.ts";
@@ -55,7 +62,7 @@ export async function writeCheckpoint(
   checkpoint: Omit<Checkpoint, "logs"> & { readonly logs: readonly Uint8Array[] },
 ): Promise<void> {
   const { logs, salt } = checkpoint;
-  const writer = new ByteWriter(64 + logs.reduce((sum, bytes) => sum + bytes.length, 0));
+  const writer = new ByteWriter(64 + totalBytesOf(logs));
   writer.uint32(magic).int8(checkpoint.isClean ? 1 : 0);
   writer.uint32(salt.high).uint32(salt.low);
   writer.int64(checkpoint.firstGroup).int64(checkpoint.durableGroup);
