@@ -37,7 +37,7 @@ export const ownFileReaders: readonly string[] = [
   "packages/server-config/src/version.ts",
 ];
 
-/** These words are banned in their other modules, because they ignore the text's encoding. */
+/** The other modules of `userFileReaders` must not use these words, which ignore the encoding. */
 export const rawTextWords: readonly BannedWord[] = [
   {
     pattern: /\breadFile(Sync)?\(.*"(utf-?8|latin1)"|node:stream\/consumers/,

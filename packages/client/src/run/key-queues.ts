@@ -35,7 +35,7 @@ export class KeyQueues<Task extends KeyedTask> {
     return this.#heldKeys.size > 0;
   }
 
-  /** Whether a task is ready, apart from those that wait for the turn of the held keys. */
+  /** Whether a task is ready, not counting the tasks of held keys. */
   get hasReady(): boolean {
     return this.#ready.length > 0;
   }
