@@ -17,8 +17,8 @@ type Send<R> = (address: Address, timeoutMs: number) => Promise<R>;
 /** How long a request is retried. */
 interface Retries {
   readonly retryMs: number;
-  /** Returns true once no caller waits for the response, which ends the retries early. */
-  readonly isAbandoned: () => boolean;
+  /** Called before each retry. It may throw, which ends the retries. */
+  readonly onRetry: (error: SordiniError) => void;
 }
 
 /** Retries must end well before the coordinator forgets a writer, which takes 15 minutes. */
@@ -29,8 +29,6 @@ const retryMsMax = 5 * 60_000;
  * them, by default for requestTimeoutMs. On Apache Kafka, they reject with UNSUPPORTED_VERSION.
  */
 export class SchedulerRoute {
-  /** Why the current `alter` is being retried, or null if it is not. */
-  lastError: SordiniError | null = null;
   readonly #context: LeadersContext;
   readonly #topic: string;
   #coordinator: Address | undefined;
@@ -48,7 +46,7 @@ export class SchedulerRoute {
       const timeoutMs = Math.min(leftMs, requestTimeoutMs / 2);
       const body = { ...request, timeoutMs: Math.ceil(timeoutMs * 0.8) };
       return connections.request(address, { api: alterSchedule, body, timeoutMs });
-    }, retries).finally(() => (this.lastError = null));
+    }, retries);
   }
 
   /** Counts the topic's scheduled records. */
@@ -67,10 +65,7 @@ export class SchedulerRoute {
       retries?.retryMs ?? brokers.callTimeoutMs(this.#context),
       retryMsMax,
     );
-    const onFailed = (error: SordiniError): void => {
-      if (retries?.isAbandoned()) throw error;
-      this.lastError = error;
-    };
+    const onFailed = (error: SordiniError): void => retries?.onRetry(error);
     const { isSordini } = await retryCall(this.#context, { timeoutMs, onRetry: onFailed }, () =>
       abortable(brokers.capabilities(), signal),
     );

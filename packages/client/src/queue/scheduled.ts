@@ -63,6 +63,7 @@ export class ScheduledRecords {
   #waitingBytes = 0;
   #sequence = 0;
   #isSending = false;
+  #lastError: SordiniError | null = null;
 
   constructor(context: LeadersContext, topic: string) {
     this.#context = context;
@@ -77,7 +78,7 @@ export class ScheduledRecords {
 
   /** Why the current request is being retried, or null if it is not. */
   get lastError(): SordiniError | null {
-    return this.#route.lastError;
+    return this.#lastError;
   }
 
   /** Schedules a record durably, unless it is a duplicate. */
@@ -161,8 +162,12 @@ export class ScheduledRecords {
     const { runtime, brokers } = this.#context;
     const lastEndMs = Math.max(...calls.map(({ endMs = 0 }) => endMs));
     const retryMs = Math.max(brokers.requestTimeoutMs, lastEndMs - runtime.clock.monotonicMs());
-    const retries = { retryMs, isAbandoned: () => calls.every(isAbandoned) };
-    const { results } = await this.#route.alter(request, retries);
+    const onRetry = (error: SordiniError): void => {
+      if (calls.every(isAbandoned)) throw error;
+      this.#lastError = error;
+    };
+    const response = this.#route.alter(request, { retryMs, onRetry });
+    const { results } = await response.finally(() => (this.#lastError = null));
     calls.forEach(({ resolve, reject }, i) => {
       const result = results[i];
       if (result?.errorCode === 0) resolve(result);
