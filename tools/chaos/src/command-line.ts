@@ -210,7 +210,7 @@ function parseLineups(members: string) {
 
 function parseFaults(text: string | undefined, workload: Workload): readonly string[] {
   const own = workload.faults.map(({ name }) => name);
-  const all = [...faultKinds.map(({ name }) => name), ...own];
+  const all = [...new Set([...faultKinds.map(({ name }) => name), ...own])];
   if (text === undefined) return [...defaultFaults, ...own];
   if (text === "none") return [];
   if (text === "all") return all;

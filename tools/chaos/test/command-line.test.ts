@@ -60,7 +60,7 @@ test.each([
 test("the faults of a workload belong to the default and to all", () => {
   const own = ["kill-worker", "pause-worker"];
   expect(parse("--workload queues")).toMatchObject({
-    options: { faults: ["kill", "pause", "partition", ...own], recordsPerSecond: 100 },
+    options: { faults: ["kill", "pause", "partition", "kill-all", ...own], recordsPerSecond: 100 },
   });
   expect(parse("--workload queues --faults all")).toMatchObject({
     options: { faults: [...faultNames, ...own] },

@@ -10,8 +10,9 @@ import type { Network } from "../network/network.ts";
 /**
  * What a fault acts on, which decides what it may overlap with. A `node` fault may overlap with a
  * fault on another node. Both it and a `cluster` fault may overlap with `links` faults. An
- * `exclusive` fault overlaps with nothing, because it destroys one of the copies. A `client` fault
- * acts on a workload's processes, and may overlap with `node`, `cluster` and `links` faults.
+ * `exclusive` fault overlaps with nothing, because it destroys one of the copies or is itself a
+ * combination. A `client` fault acts on a workload's processes, and may overlap with `node`,
+ * `cluster` and `links` faults.
  */
 export type FaultScope = "node" | "cluster" | "links" | "exclusive" | "client";
 

@@ -44,7 +44,7 @@ export interface EpisodeOutcome {
 }
 
 /** This is below `replica.lag.time.max.ms`, so that an ISR shrink cannot pass as a recovery. */
-export const recoveryMsMax = 8_000;
+const recoveryMsMax = 8_000;
 /** A slower recovery fails the run too, but only one beyond this limit ends it early. */
 const waitMsMax = 30_000;
 const rejoinMsMax = 60_000;
@@ -163,6 +163,17 @@ export class EpisodeRunner {
   #note(what: string): void {
     this.#parts.history.write({ kind: "fault", atMs: this.#parts.clock.now(), what });
   }
+}
+
+/** Returns one message for each fault without an effect, and one for a slow recovery. */
+export function violationsOfEpisode({ label, faults, afterHealMs }: EpisodeOutcome): string[] {
+  const violations = faults
+    .filter(({ happened }) => !happened)
+    .map(({ text, proof }) => `a fault had no effect: ${text}: ${proof}`);
+  if (afterHealMs > recoveryMsMax) {
+    violations.push(`writes resumed only ${Math.round(afterHealMs)} ms after ${label} was healed`);
+  }
+  return violations;
 }
 
 /** Formats an episode for the log of a run. */

@@ -2,7 +2,7 @@ import type { Verdict } from "@sordini/toolkit/history";
 import { type Metrics, percentile } from "../support/metrics.ts";
 import type { Convergence } from "./convergence.ts";
 import type { RateSecond } from "./delivery-rate.ts";
-import { type EpisodeOutcome, type FaultSpan, recoveryMsMax } from "./episodes.ts";
+import { type EpisodeOutcome, type FaultSpan, violationsOfEpisode } from "./episodes.ts";
 import type { CalmChange, LeaderTerm } from "./leader-watch.ts";
 import type { RunOptions } from "./options.ts";
 import {
@@ -153,13 +153,7 @@ function falseFailovers({ calmChanges }: RunOutcome): readonly CalmChange[] {
 function violationsOfRun(outcome: RunOutcome): string[] {
   const { episodes, convergence } = outcome;
   const violations: string[] = [];
-  for (const { text, proof, happened } of spansOf(episodes)) {
-    if (!happened) violations.push(`a fault had no effect: ${text}: ${proof}`);
-  }
-  for (const { label, afterHealMs } of episodes) {
-    if (afterHealMs <= recoveryMsMax) continue;
-    violations.push(`writes resumed only ${Math.round(afterHealMs)} ms after ${label} was healed`);
-  }
+  violations.push(...episodes.flatMap(violationsOfEpisode));
   violations.push(...(convergence?.differences ?? []).map((text) => `Convergence: ${text}`));
   // A leader change between episodes may be a delayed effect of a fault, so it counts as a
   // violation only in a run without any faults.

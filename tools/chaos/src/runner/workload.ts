@@ -49,7 +49,7 @@ export interface Setup {
  */
 export interface Workload extends AsyncDisposable {
   readonly setup?: Setup;
-  /** The faults of its own processes, which `--faults` selects like those of the cluster. */
+  /** The faults that it adds to the default ones. Most act on its own processes. */
   readonly faults: readonly FaultKind[];
   /** A fault that runs alone before all others, because the checker is stricter until then. */
   readonly firstFault?: FaultKind;

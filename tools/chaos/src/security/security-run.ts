@@ -1,6 +1,7 @@
 // Secures a plaintext cluster under load, rotates its certificates, its CA and a password, and then
 // kills its nodes. A majority is always up, so no send may fail.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { ClusterView, replicated } from "../cluster/cluster-view.ts";
 import { rotations } from "../cluster/rotations.ts";
 import { killOf } from "../faults/kill.ts";
@@ -8,7 +9,7 @@ import { ClusterLoad } from "../load/cluster-load.ts";
 import { checkHistoryFile, type HistoryFile } from "../load/history-file.ts";
 import { readThroughEach } from "../load/reader.ts";
 import { type Environment, inEnvironment } from "../runner/environment.ts";
-import { describeEpisode, EpisodeRunner } from "../runner/episodes.ts";
+import { describeEpisode, EpisodeRunner, violationsOfEpisode } from "../runner/episodes.ts";
 import type { KillOptions } from "../runner/options.ts";
 import { describeRun, type LoadReport, loadReportOf, type Row } from "../runner/report-text.ts";
 import { oneAtATime } from "../runner/schedule.ts";
@@ -172,9 +173,16 @@ class SecurityRun implements AsyncDisposable {
     const runner = new EpisodeRunner({ ...this.#parts, ...parts });
     const failovers: number[] = [];
     for (const episode of oneAtATime(options.seed, [killOf(options.target)]).take(options.kills)) {
+      const before = this.#load.acknowledged;
+      await sleep(episode.calmMs);
+      if (this.#load.acknowledged === before) {
+        throw new Error("No record was acknowledged between two kills");
+      }
       const outcome = await runner.run(episode);
       failovers.push(...outcome.faults.map(({ recoveryMs }) => recoveryMs));
       view.log(describeEpisode(failovers.length, outcome));
+      const [violation] = violationsOfEpisode(outcome);
+      if (violation !== undefined) throw new Error(violation);
     }
     const [p50, p99] = [percentile(failovers, 0.5), percentile(failovers, 0.99)];
     return `after ${options.kills} kills, writes resumed in ${p50} ms (p50) and ${p99} ms (p99)`;

@@ -1,6 +1,7 @@
 import type { Client, Queue } from "@sordini/client";
 import { Chance } from "@sordini/toolkit/chance";
 import { replicated } from "../cluster/cluster-view.ts";
+import { errorMessageOf } from "../support/errors.ts";
 import { JobLoad } from "../workloads/queues/job-load.ts";
 import {
   type ChaosJob,
@@ -65,8 +66,9 @@ export class QueueWorkload implements AsyncDisposable {
 
   /** Empties the queue, and checks what became of every job. */
   async finish(): Promise<QueueVerdict> {
-    const { client, environment } = this.#context;
-    await this.#load.drain(() => environment.checkAlive());
+    const { client, environment, violation } = this.#context;
+    const drainError = await errorMessageOf(() => this.#load.drain(() => environment.checkAlive()));
+    if (drainError !== null) violation(drainError);
     await this.#queue.close();
     return checkJobs({
       ...(await this.#load.history(client)),

@@ -51,6 +51,12 @@ export class Group implements AsyncDisposable {
     return this.running.map(({ name }) => `${name}: ${portionOf(name)}`).join("    ");
   }
 
+  /** Returns true if the coordinator reports a rebalance. */
+  async isRebalancing(): Promise<boolean> {
+    const [description] = await this.#client.admin().describeGroups([this.#options.group]);
+    return description?.state !== "Stable";
+  }
+
   /** From now on, inspects the cluster with `client`, and starts members with `credentials`. */
   reconfigure(client: Client, credentials: Credentials): void {
     this.#client = client;

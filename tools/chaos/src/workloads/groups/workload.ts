@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import type { Chance } from "@sordini/toolkit/chance";
 import { clientFault, type Heal } from "../../faults/client-fault.ts";
-import type { FaultKind } from "../../faults/fault.ts";
+import { type FaultContext, type FaultKind, FaultMissed, type PreparedFault } from "../../faults/fault.ts";
 import { kill, prepareKill } from "../../faults/kill.ts";
 import { saveJsonLines } from "../../load/history-file.ts";
 import type { Workload, WorkloadContext, WorkloadVerdict } from "../../runner/workload.ts";
@@ -71,6 +71,13 @@ export class GroupsWorkload implements Workload {
         if (!context.freeNodeIds.includes(nodeId)) return kill.prepare(context, chance);
         return prepareKill(context, { nodeId, chosenAs: "the coordinator" });
       },
+    },
+    {
+      ...kill,
+      name: "kill-in-rebalance",
+      description: "SIGKILL the group's coordinator during a rebalance",
+      scope: "exclusive",
+      prepare: (context, chance) => this.#prepareKillInRebalance(context, chance),
     },
   ];
 
@@ -181,6 +188,37 @@ export class GroupsWorkload implements Workload {
     return async () => {
       const ms = await this.#step("leave", victim, () => victim.leave());
       return `the group was stable without ${victim.name} after ${ms} ms`;
+    };
+  }
+
+  /** One member leaves. Another is paused, so that the rebalance cannot end before the kill. */
+  #prepareKillInRebalance(context: FaultContext, chance: Chance): PreparedFault {
+    const { group } = this;
+    const chosenAs = "the coordinator, during a rebalance";
+    const killing = prepareKill(context, { nodeId: this.#coordinatorId, chosenAs });
+    const paused = chance.pick(group.running);
+    const leaving = chance.pick(group.running.filter((member) => member !== paused));
+    const isCrash = chance.isHit(0.5);
+    let wasRebalancing = false;
+    return {
+      ...killing,
+      async setUp() {
+        paused.pause();
+        await leaving.leave();
+        wasRebalancing = await group.isRebalancing();
+      },
+      async inject() {
+        await killing.inject();
+        group.add(leaving.client);
+        if (!isCrash) return paused.resume();
+        await paused.kill();
+        group.add(paused.client);
+      },
+      async heal() {
+        const evidence = await killing.heal();
+        if (!wasRebalancing) throw new FaultMissed(`the group was stable without ${leaving.name}`);
+        return evidence;
+      },
     };
   }
 

@@ -8,6 +8,7 @@ import { replicated } from "../../cluster/cluster-view.ts";
 import { InstanceProcess } from "../../cluster/instance-process.ts";
 import { clientFault, type Heal } from "../../faults/client-fault.ts";
 import type { FaultKind } from "../../faults/fault.ts";
+import { killAll } from "../../faults/kill-all.ts";
 import { rollingRestart } from "../../faults/rolling-restart.ts";
 import type { Workload, WorkloadContext, WorkloadVerdict } from "../../runner/workload.ts";
 import { Instances } from "../instances.ts";
@@ -36,6 +37,7 @@ export class QueuesWorkload implements Workload {
   #load!: JobLoad;
 
   readonly faults = [
+    killAll,
     clientFault({
       name: "kill-worker",
       description: "SIGKILL a worker while it runs a job, and start another",

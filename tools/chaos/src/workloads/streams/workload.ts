@@ -4,6 +4,8 @@ import { Chance } from "@sordini/toolkit/chance";
 import { replicated } from "../../cluster/cluster-view.ts";
 import { InstanceProcess } from "../../cluster/instance-process.ts";
 import { clientFault, type Heal } from "../../faults/client-fault.ts";
+import type { FaultContext, FaultKind, PreparedFault } from "../../faults/fault.ts";
+import { kill } from "../../faults/kill.ts";
 import type { Workload, WorkloadContext, WorkloadVerdict } from "../../runner/workload.ts";
 import { errorMessageOf } from "../../support/errors.ts";
 import { AppView, shortSessions } from "../app-view.ts";
@@ -33,7 +35,7 @@ export class StreamsWorkload implements Workload {
   /** What the queries through each instance found wrong. */
   #stateViolations: readonly string[][] = [];
 
-  readonly faults = [
+  readonly faults: readonly FaultKind[] = [
     clientFault({
       name: "kill-instance",
       description: "SIGKILL an instance, and restart it with its state",
@@ -60,6 +62,13 @@ export class StreamsWorkload implements Workload {
       description: "SIGTERM an instance and restart it",
       inject: async (chance) => this.#instances.replace(await this.#pickOwner(chance), "stop"),
     }),
+    {
+      ...kill,
+      name: "kill-in-hydration",
+      description: "wipe an instance, and SIGKILL its successor or a node as it gets partitions",
+      scope: "exclusive",
+      prepare: (context, chance) => this.#prepareKillInHydration(context, chance),
+    },
   ];
 
   async start(context: WorkloadContext): Promise<void> {
@@ -143,6 +152,27 @@ export class StreamsWorkload implements Workload {
     const { running } = instances;
     await Promise.all(running.map((each, at) => instances.replace(each, at > 0 ? "kill" : "wipe")));
     return () => `${running.map(({ name }) => name).join(", ")} exited`;
+  }
+
+  /** The successor has no state, so it begins to hydrate when the rebalance gives it partitions. */
+  #prepareKillInHydration(context: FaultContext, chance: Chance): PreparedFault {
+    const successor = () => this.#instances.all.at(-1) as InstanceProcess;
+    const killSuccessor = clientFault({
+      name: "kill-successor",
+      description: "kill -9 an instance",
+      inject: () => this.#instances.replace(successor(), "kill"),
+    });
+    const killing = chance.pick([kill, killSuccessor]).prepare(context, chance);
+    return {
+      ...killing,
+      text: `${killing.text} during a hydration`,
+      setUp: async () => {
+        await this.#instances.replace(await this.#pickOwner(chance), "wipe");
+        const { name } = successor();
+        const hasPartitions = async () => (await this.#app.assignments()).has(name);
+        await this.#app.until(`${name} has partitions`, hasPartitions);
+      },
+    };
   }
 
   async #makeZombie(victim: InstanceProcess): Promise<Heal> {
