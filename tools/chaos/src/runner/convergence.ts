@@ -1,7 +1,8 @@
-import { closeSync, openSync, readdirSync, readSync } from "node:fs";
+import { closeSync, openSync, readdirSync, readFileSync, readSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Cluster } from "@sordini/testing";
+import { compareLatestRecords } from "./latest-records.ts";
 
 const blockBytes = 1 << 20;
 
@@ -16,6 +17,9 @@ export interface Convergence {
 /** Selects partitions by the names of their directories. */
 type Filter = (name: string) => boolean;
 
+/** Compares two directories of one partition. `difference` is null if they are equal. */
+type Comparison = (a: string, b: string) => { equalBytes: number; difference: string | null };
+
 /**
  * Compares the logs of the nodes byte by byte (I20). Once the load has stopped and the ISRs are
  * full, nothing is above the high watermark, so the logs must be identical. Segment boundaries may
@@ -24,6 +28,7 @@ type Filter = (name: string) => boolean;
 export function compareReplicas(
   dataDirectories: readonly string[],
   isCompared: Filter = () => true,
+  compare: Comparison = compareBytes,
 ): Convergence {
   const names = new Set(dataDirectories.flatMap(partitionDirectories).filter(isCompared));
   const differences: string[] = [];
@@ -31,9 +36,9 @@ export function compareReplicas(
   for (const name of [...names].toSorted()) {
     const [first = "", ...others] = dataDirectories.map((directory) => join(directory, name));
     for (const other of others) {
-      const { equalBytes, isEqual } = compareLogs(first, other);
+      const { equalBytes, difference } = compare(first, other);
       bytes += equalBytes;
-      if (!isEqual) differences.push(`${first} and ${other} first differ at byte ${equalBytes}`);
+      if (difference !== null) differences.push(`${first} and ${other} ${difference}`);
     }
   }
   return { partitions: names.size, bytes, differences };
@@ -43,8 +48,7 @@ export function compareReplicas(
  * Gives the scrubbers up to `timeoutMs`, stops the cluster, and compares its replicas.
  *
  * Compacted topics are compared before the stop, because they include those of the coordinators,
- * which append to them when a stop moves a leader. A log that has been cleaned is left out, because
- * each replica cleans in its own time.
+ * which append to them when a stop moves a leader.
  */
 export async function stopAndCompare(
   cluster: Pick<Cluster, "nodes" | "stop">,
@@ -52,10 +56,11 @@ export async function stopAndCompare(
 ): Promise<Convergence> {
   const directories = cluster.nodes.map(({ dataDirectory }) => dataDirectory);
   const isPlain: Filter = (name) => !compactedIds.some((topicId) => name.startsWith(topicId));
-  const isUncleaned: Filter = (name) =>
-    !isPlain(name) && !directories.some((directory) => wasCleaned(join(directory, name)));
   await untilEqual(() => compareReplicas(directories, isPlain), timeoutMs);
-  const compacted = await untilEqual(() => compareReplicas(directories, isUncleaned), timeoutMs);
+  const compacted = await untilEqual(
+    () => compareReplicas(directories, (name) => !isPlain(name), compareCompacted),
+    timeoutMs,
+  );
   await cluster.stop();
   const plain = compareReplicas(directories, isPlain);
   return {
@@ -84,6 +89,13 @@ async function untilEqual(compare: () => Convergence, timeoutMs: number): Promis
   return compare();
 }
 
+/** Each replica cleans in its own time, so cleaned logs share only each key's latest record. */
+function compareCompacted(a: string, b: string): ReturnType<Comparison> {
+  if (!wasCleaned(a) && !wasCleaned(b)) return compareBytes(a, b);
+  const read = (directory: string) => segmentsOf(directory).map((path) => readFileSync(path));
+  return { equalBytes: 0, difference: compareLatestRecords([read(a), read(b)]) };
+}
+
 /** The name of a cleaned segment includes its generation. */
 function wasCleaned(directory: string): boolean {
   return segmentsOf(directory).some((path) => /\d{20}\.\d+\.log$/.test(path));
@@ -95,19 +107,21 @@ function partitionDirectories(directory: string): string[] {
     .map(({ name }) => name);
 }
 
-function compareLogs(a: string, b: string): { equalBytes: number; isEqual: boolean } {
+function compareBytes(a: string, b: string): ReturnType<Comparison> {
   const right = blocksOf(b);
   let equalBytes = 0;
+  const differ = () => ({ equalBytes, difference: `first differ at byte ${equalBytes}` });
   try {
     for (const left of blocksOf(a)) {
       const next = right.next();
       const other = next.done === true ? new Uint8Array(0) : next.value;
       if (Buffer.compare(left, other) !== 0) {
-        return { equalBytes: equalBytes + equalLength(left, other), isEqual: false };
+        equalBytes += equalLength(left, other);
+        return differ();
       }
       equalBytes += left.length;
     }
-    return { equalBytes, isEqual: right.next().done === true };
+    return right.next().done === true ? { equalBytes, difference: null } : differ();
   } finally {
     right.return(undefined);
   }

@@ -1,6 +1,8 @@
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { crc32c } from "@sordini/base";
+import { BatchBuilder, buildMarkerBatch, stampBatch } from "@sordini/records";
 import type { NodeProcess } from "@sordini/testing";
 import { afterAll, expect, test } from "vitest";
 import { compareReplicas, stopAndCompare } from "../../src/runner/convergence.ts";
@@ -64,11 +66,11 @@ test("a missing replica is reported as a difference", () => {
 
 test.each([
   { compactedIds: [topic], file: "0.log", isAtStop: true, differences: 0 },
-  { compactedIds: [topic], file: "0.1.log", isAtStop: false, differences: 0 },
+  { compactedIds: [topic], file: "0.1.log", isAtStop: false, differences: 1 },
   { compactedIds: [topic], file: "0.log", isAtStop: false, differences: 1 },
   { compactedIds: [], file: "0.log", isAtStop: true, differences: 1 },
   { compactedIds: [], file: "0.1.log", isAtStop: false, differences: 1 },
-])("only compacted logs may differ, by a stop or a cleaning: %j", async (each) => {
+])("only compacted logs may grow, and only by a stop: %j", async (each) => {
   const directories = [replica(bytes(10)), replica(bytes(10))];
   const path = join(directories[0] ?? "", `${topic}-0`, "0".repeat(19) + each.file);
   const append = async () => appendFileSync(path, "x");
@@ -76,5 +78,45 @@ test.each([
   const nodes = directories.map((dataDirectory) => ({ dataDirectory }) as NodeProcess);
   const cluster = { nodes, stop: each.isAtStop ? append : () => Promise.resolve() };
   const { differences } = await stopAndCompare(cluster, { ...each, timeoutMs: 0 });
+  expect(differences).toHaveLength(each.differences);
+});
+
+/**
+ * Builds a log from batches such as "3:a=1", with the offset, the key and any value. A final "?"
+ * puts the record into a transaction, which "4:commit" or "4:abort" ends.
+ */
+function logOf(text: string): Uint8Array {
+  const batches = text.split(" ").map((word) => {
+    const [offset, key = "", value = ""] = word.split(/[:=?]/);
+    const builder = new BatchBuilder({ bytesMax: 100 });
+    builder.append({ key, value: value === "" ? null : value }, 0);
+    const producer = { id: 1, epoch: 0, baseSequence: 0, isTransactional: word.endsWith("?") };
+    const marker = { producerId: 1, producerEpoch: 0, coordinatorEpoch: 0 };
+    const batch =
+      key === "commit" || key === "abort"
+        ? buildMarkerBatch({ ...marker, result: key }, { timestamp: 0, crc32c })
+        : builder.build({ crc32c, producer });
+    stampBatch(batch, 0, { baseOffset: Number(offset), leaderEpoch: 0 });
+    return batch;
+  });
+  return Buffer.concat(batches);
+}
+
+test.each([
+  { whole: "0:a=1 1:b=1 2:a=2", cleaned: "1:b=1 2:a=2", differences: 0 },
+  { whole: "0:a=1 1:b=1 2:a", cleaned: "1:b=1", differences: 0 },
+  { whole: "0:a=1? 1:commit 2:a=2? 3:abort", cleaned: "0:a=1", differences: 0 },
+  { whole: "0:a=1 1:b=1", cleaned: "1:b=1", differences: 1 },
+  { whole: "0:a=1 1:a=1", cleaned: "0:a=1", differences: 1 },
+  { whole: "0:a=1", cleaned: "0:a=2", differences: 1 },
+  { whole: "0:a=1 1:a", cleaned: "0:a=1", differences: 1 },
+  { whole: "0:a=1? 1:abort", cleaned: "0:a=1", differences: 1 },
+])("a cleaned log must keep the latest record of each key: %j", async (each) => {
+  const directories = [replica(logOf(each.whole)), replica()];
+  const path = join(directories[1] ?? "", `${topic}-0`, `${"0".repeat(20)}.1.log`);
+  writeFileSync(path, logOf(each.cleaned));
+  const nodes = directories.map((dataDirectory) => ({ dataDirectory }) as NodeProcess);
+  const cluster = { nodes, stop: () => Promise.resolve() };
+  const { differences } = await stopAndCompare(cluster, { compactedIds: [topic], timeoutMs: 0 });
   expect(differences).toHaveLength(each.differences);
 });

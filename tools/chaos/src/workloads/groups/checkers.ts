@@ -4,6 +4,7 @@
 import { violationsMax } from "@sordini/toolkit/history";
 import type { Row } from "../../runner/report-text.ts";
 import type { GroupHistory, MemberEvent } from "./events.ts";
+import { memberTimes } from "./members/options.ts";
 import { Owners } from "./owners.ts";
 
 export interface GroupVerdict {
@@ -26,6 +27,9 @@ const checkers: Readonly<Record<string, readonly Checker[]>> = {
   NoRecordSkipped: [noGaps, onlyProcessedIsCommitted],
   OffsetsNeverRegress: [commitsAscend, acknowledgedCommitsAreStored, ownersResumeAtCommits],
 };
+
+/** No session expires this soon after a fault begins, even if one heartbeat was already late. */
+const expiryMsMin = memberTimes.sessionTimeoutMs - 2 * memberTimes.heartbeatIntervalMs;
 
 /** Runs every checker on the history of a group that has read its whole topic (I39, I41). */
 export function checkGroup(history: GroupHistory): GroupVerdict {
@@ -76,8 +80,10 @@ function* revokedBeforeAssigned({ events, steps }: GroupHistory): Generator<stri
   const owners = new Owners();
   const mayHaveExpired = (member: string, atMs: number): boolean =>
     steps.some(({ kind, victim, fromMs, toMs }) => {
-      const isPaused = victim === member && (kind === "pause" || kind === "resume");
-      return (kind === "broker" || isPaused) && fromMs <= atMs && atMs <= toMs;
+      if (atMs < fromMs || toMs < atMs) return false;
+      if (victim === member && kind === "resume") return true;
+      const isCutOff = kind === "broker" || (victim === member && kind === "pause");
+      return isCutOff && atMs >= fromMs + expiryMsMin;
     });
   for (const event of events) {
     owners.observe(event);

@@ -24,8 +24,8 @@ export type MemberEvent = (MemberReport | MemberFault) & {
 };
 
 /**
- * One disturbance, from its start until the group is stable again. A `broker` step is any fault of
- * the cluster, and may overlap with the steps of members.
+ * One disturbance, from its start until the group is stable again. A `broker` step is a fault of
+ * the cluster that can stall or move the coordinator. It may overlap with the steps of members.
  */
 export interface Step {
   readonly kind: "calm" | "join" | "leave" | "crash" | "pause" | "resume" | "broker";

@@ -1,8 +1,15 @@
 import { join } from "node:path";
 import type { Chance } from "@sordini/toolkit/chance";
 import { clientFault, type Heal } from "../../faults/client-fault.ts";
-import { type FaultContext, type FaultKind, FaultMissed, type PreparedFault } from "../../faults/fault.ts";
+import { wrongClock } from "../../faults/degraded-node.ts";
+import {
+  type FaultContext,
+  type FaultKind,
+  FaultMissed,
+  type PreparedFault,
+} from "../../faults/fault.ts";
 import { kill, prepareKill } from "../../faults/kill.ts";
+import { latency } from "../../faults/latency.ts";
 import { saveJsonLines } from "../../load/history-file.ts";
 import type { Workload, WorkloadContext, WorkloadVerdict } from "../../runner/workload.ts";
 import { checkGroup, rowsOfVerdict } from "./checkers.ts";
@@ -31,6 +38,8 @@ export const groupSettings = {
 };
 
 const groupSize = 6;
+/** These faults of the cluster neither stall nor move the coordinator, so no session may expire. */
+const mildFaults = [latency, wrongClock];
 
 /** A consumer group that reads the plain load. Without lineups, its user adds the members. */
 export class GroupsWorkload implements Workload {
@@ -101,7 +110,7 @@ export class GroupsWorkload implements Workload {
     group.beginStep(this.#stepOf("calm"), this.#stableSinceMs)();
     await this.#changeLineupIfDue();
     this.#coordinatorId = await findCoordinator(this.#context.client);
-    if (kinds.every(({ scope }) => scope === "client")) return;
+    if (kinds.every((kind) => kind.scope === "client" || mildFaults.includes(kind))) return;
     this.#endBrokerStep = group.beginStep(this.#stepOf("broker"));
   }
 

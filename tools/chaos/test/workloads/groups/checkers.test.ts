@@ -25,8 +25,8 @@ test("skipped records and regressing commits are counted", () => {
 test.each([
   "a assigned 0 1; a released 0; b assigned 0 2",
   "a assigned 0 1; b assigned 1 1",
-  "a assigned 0 1; step broker; b assigned 0 2",
-  `${readTwo}; step pause a; b assigned 0 2; step resume a; a processed 0 1; a released 0`,
+  "a assigned 0 1; step broker; wait 5000; b assigned 0 2",
+  `${readTwo}; step pause a; wait 5000; b assigned 0 2; step resume a; a processed 0 1`,
   `${readTwo}; log stored 0 0; log stored 0 2; log stored 0 2`,
 ])("accepts %s", (text) => {
   expect(checkGroup(historyOf(text)).violations).toEqual([]);
@@ -34,10 +34,12 @@ test.each([
 
 test.each([
   ["a assigned 0 1; a killed; b assigned 0 1", "a and b both own partition 0 in epoch 1"],
-  ["step broker; a assigned 0 1; b assigned 0 1", "a and b both own partition 0 in epoch 1"],
+  ["step broker; wait 5000; a assigned 0 1; b assigned 0 1", "both own partition 0 in epoch 1"],
   ["a assigned 0 1; b assigned 0 2", "b was assigned partition 0 at 10 while a owned it"],
-  ["a assigned 0 1; step pause c; b assigned 0 2", "while a owned it"],
-  ["a assigned 0 1; step broker; step join; b assigned 0 2", "while a owned it"],
+  ["a assigned 0 1; step pause c; wait 5000; b assigned 0 2", "while a owned it"],
+  ["a assigned 0 1; step pause a; wait 3000; b assigned 0 2", "while a owned it"],
+  ["a assigned 0 1; step broker; wait 3000; b assigned 0 2", "while a owned it"],
+  ["a assigned 0 1; step broker; wait 5000; step join; b assigned 0 2", "while a owned it"],
   [`${readTwo}; a released 0; a processed 0 1`, "a processed partition 0 at 40 without owning it"],
   ["log ends 3; a assigned 0 1; a processed 0 0 2 1", "a skipped 1 to 1 of partition 0"],
   [`${readTwo}; log ends 3`, "partition 0 ends at 3 but was processed up to 2"],

@@ -9,7 +9,7 @@ import type {
  * Builds a history from statements that are separated by ";" and happen 10 ms apart:
  * `MEMBER assigned PARTITION EPOCH`, `MEMBER released PARTITION`, `MEMBER killed`, `MEMBER
  * processed PARTITION OFFSET...`, `MEMBER committed PARTITION OFFSET`, `log stored PARTITION
- * OFFSET`, `log ends END...`, `step KIND VICTIM` (until the next step).
+ * OFFSET`, `log ends END...`, `step KIND VICTIM` (until the next step), `wait MS`.
  */
 export function historyOf(text: string): GroupHistory {
   const events: MemberEvent[] = [];
@@ -17,8 +17,11 @@ export function historyOf(text: string): GroupHistory {
   const starts: Omit<Step, "toMs">[] = [];
   let ends = [0];
   const statements = text.split(";").map((statement) => statement.trim().split(" "));
-  for (const [index, [member = "", kind = "", ...words]] of statements.entries()) {
-    const atMs = index * 10;
+  let endMs = 0;
+  for (const [member = "", kind = "", ...words] of statements) {
+    const atMs = endMs;
+    endMs += member === "wait" ? Number(kind) : 10;
+    if (member === "wait") continue;
     const [partition = 0, ...offsets] = words.map(Number);
     const [offset = 0] = offsets;
     const fields: Readonly<Record<string, object>> = {
@@ -33,7 +36,6 @@ export function historyOf(text: string): GroupHistory {
     else if (kind === "stored") commits.push({ partition, offset, atMs });
     else events.push({ kind, member, atMs, ...fields[kind] } as MemberEvent);
   }
-  const endMs = statements.length * 10;
   const steps = starts.map((step, i) => ({ ...step, toMs: starts[i + 1]?.fromMs ?? endMs }));
   return { events, commits, steps, ends };
 }
