@@ -14,8 +14,6 @@ const starting = loyalty.start(client, {
   standby: STANDBY === "true",
   // Most state does not fit into this cache, so it is read from the disk.
   cacheBytes: 64 << 10,
-  // The windows have no grace period, so this must outlast every fault that stalls a partition.
-  idlePartitionMs: 90_000,
   logger,
 });
 process.once("SIGTERM", () => void starting.then((started) => started.close()));

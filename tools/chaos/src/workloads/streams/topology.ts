@@ -37,6 +37,7 @@ export const pairWithinMs = 8;
 /** Each payment leaves its id in several results, so that losing or repeating it changes them. */
 export const loyalty = topology("loyalty", ({ stream, table }) => {
   // A partition has its payments in the order of their ids, so these operators need no grace.
+  // No keyBy precedes them, so a partition that a fault stalls does not follow the others' time.
   const byShop = stream(payments, { time: ({ id }) => id });
   const shopWindows = byShop.window(tumbling({ sizeMs: windowMs, graceMs: 0 })).aggregate(
     "shop-windows",
