@@ -1,10 +1,13 @@
 import { isDenial, isUnknownTopic, SordiniError } from "../errors.ts";
+import type { Wait } from "../retries/wait-reporter.ts";
 import type { Metadata } from "./metadata.ts";
 
 interface Lookup {
   readonly metadata: Metadata;
   readonly timeoutMs: number;
   readonly signal: AbortSignal | undefined;
+  /** Receives the failed attempts. */
+  readonly wait?: Wait | undefined;
 }
 
 /**
@@ -12,11 +15,12 @@ interface Lookup {
  * Rejects if no broker responds in time.
  */
 export async function findPartitionCount(
-  { metadata, timeoutMs, signal }: Lookup,
+  { metadata, timeoutMs, signal, wait }: Lookup,
   topic: string,
 ): Promise<number | undefined> {
   try {
-    const { partitions } = await metadata.lookUp(topic, { topicTimeoutMs: 0, timeoutMs, signal });
+    const options = { topicTimeoutMs: 0, timeoutMs, signal, wait };
+    const { partitions } = await metadata.lookUp(topic, options);
     return partitions.length;
   } catch (error) {
     if (error instanceof SordiniError && (isUnknownTopic(error) || isDenial(error)))

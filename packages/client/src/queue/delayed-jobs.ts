@@ -29,6 +29,21 @@ const deduplicateMsDefault = 3_600_000;
 
 type JobOptions = AddJobOptions & Partial<Omit<RepeatJobOptions, "id">>;
 
+/** What a call needs before it can be sent. */
+interface Needs {
+  readonly framing: Framing | null;
+  readonly needsMetadata: boolean;
+}
+
+type Preparation = (wait: Wait) => Promise<void>;
+
+/** The calls that wait for the serdes or the topic, and those behind them. */
+interface HeldCalls {
+  readonly wait: Wait;
+  /** Resolves once the latest of these calls has been passed on, or has failed. */
+  last: Promise<void>;
+}
+
 /**
  * Sends the jobs that have a delay, an id or a cron expression to the scheduler, in call order. It
  * serializes and traces them as a producer would.
@@ -37,8 +52,9 @@ export class DelayedJobs {
   readonly #context: DelayedJobsContext;
   #scheduled: ScheduledRecords | null = null;
   readonly #closed = new AbortController();
-  /** A pending lookup of the schemas or the topic. Every call awaits it, to keep its order. */
-  #preparing: Promise<void> | null = null;
+  #held: HeldCalls | null = null;
+  /** The latest fatal error of a preparation. */
+  #refusal: { readonly error: unknown } | null = null;
   #framing: Framing | null = null;
   #pendingBytes = 0;
 
@@ -69,9 +85,9 @@ export class DelayedJobs {
     this.#pendingBytes += sizeBytes;
     try {
       const framing = (this.#framing ??= preparations.framingOf(topic));
-      if (framing?.isReady === false) this.#preparing ??= this.#holdCalls(this.#prepare(framing));
-      if (origin && !metadata.topic(topic.name)) this.#preparing = this.#holdCalls(this.#lookUp());
-      const { isDuplicate } = await this.#call((scheduled, call) => {
+      const needsMetadata = origin !== undefined && !metadata.topic(topic.name);
+      const needs = needsMetadata || framing?.isReady === false ? { framing, needsMetadata } : null;
+      const { isDuplicate } = await this.#call({ needs, signal }, (scheduled, call) => {
         // The ticks of a repeating job do not belong to the trace of the call that has created it.
         const traced = trace && cron === undefined ? trace.withAddedHeaders(content) : content;
         const { key, value, headers: framed } = framing?.apply(traced) ?? traced;
@@ -82,7 +98,7 @@ export class DelayedJobs {
           ? forwardedPartitionOf(origin, { key, partitionCount })
           : target.partition;
         const job = { ...target, partition, key, value, headers };
-        return scheduled.schedule(job, { ...call, signal });
+        return scheduled.schedule(job, call);
       });
       trace?.end({});
       return { id, isDuplicate };
@@ -110,7 +126,7 @@ export class DelayedJobs {
   }
 
   cancel(id: string, { signal }: SendOptions): Promise<boolean> {
-    return this.#call((scheduled, call) => scheduled.cancel(id, { ...call, signal }));
+    return this.#call({ needs: null, signal }, (scheduled, call) => scheduled.cancel(id, call));
   }
 
   /** Fails the calls that are still pending. */
@@ -118,53 +134,71 @@ export class DelayedJobs {
     this.#closed.abort(new SordiniError("CLIENT_CLOSED", "The queue is closed"));
   }
 
-  /** Runs a call after the serdes are prepared, within the deadline that a send has. */
-  async #call<T>(send: (to: ScheduledRecords, call: CallOptions) => Promise<T>): Promise<T> {
+  /** Runs a call once it has what it needs, within the deadline that a send has. */
+  async #call<T>(
+    { needs, signal }: SendOptions & { readonly needs: Needs | null },
+    send: (to: ScheduledRecords, call: CallOptions) => Promise<T>,
+  ): Promise<T> {
     const { runtime, deliveryTimeoutMs, scheduledRecords, topic } = this.#context;
-    const { signal } = this.#closed;
+    const closed = this.#closed.signal;
     const scheduled = (this.#scheduled ??= scheduledRecords());
     let isExpired = false;
-    const isAbandoned = (): boolean => isExpired || signal.aborted;
+    const isAbandoned = (): boolean => isExpired || closed.aborted;
     const endMs = runtime.clock.monotonicMs() + deliveryTimeoutMs;
-    const start = (): Promise<T> => send(scheduled, { isAbandoned, endMs });
-    const result = this.#preparing === null ? start() : this.#preparing.then(start);
+    const start = (): Promise<T> => send(scheduled, { signal, isAbandoned, endMs });
+    // A preparation ends with its call, because the calls behind it may not need it.
+    const ended = needs && new AbortController();
+    const result = this.#inOrder(ended && this.#preparationOf(needs, ended.signal), start);
     const { promise, resolve, reject } = Promise.withResolvers<T>();
     const deadline = new Deadline(runtime, deliveryTimeoutMs, () => {
       isExpired = true;
-      const cause = scheduled.lastError ?? undefined;
+      const cause = scheduled.lastError ?? this.#held?.wait.stuck[0]?.error ?? undefined;
       const reason = cause === undefined ? "" : `: ${cause.message}`;
       const message = `Not acknowledged within ${deliveryTimeoutMs} ms${reason}`;
       reject(new TimeoutError(message, { topic: topic.name, cause }));
     });
     result.then(resolve, reject);
-    return abortable(promise, signal).finally(() => deadline.cancel());
+    return abortable(abortable(promise, signal), closed).finally(() => {
+      deadline.cancel();
+      ended?.abort();
+    });
   }
 
-  #prepare(framing: Framing): Promise<void> {
-    const { runtime, deliveryTimeoutMs } = this.#context;
-    const { signal } = this.#closed;
-    const wait = new Wait(runtime.clock);
-    const times = { timeoutMs: deliveryTimeoutMs, sinceMs: wait.sinceMs };
-    const prepared = framing.prepare({ runtime, wait, signal, ...times });
-    return new WaitReporter(runtime).during(wait, prepared);
-  }
-
-  /** Caches the topic's metadata, after whatever the earlier calls are waiting for. */
-  async #lookUp(): Promise<void> {
-    const { metadata, deliveryTimeoutMs, topic } = this.#context;
-    await this.#preparing;
-    const lookup = { metadata, timeoutMs: deliveryTimeoutMs, signal: this.#closed.signal };
-    await findPartitionCount(lookup, topic.name);
-  }
-
-  /** Returns `preparing`, and stops later calls from waiting for it once it has settled. */
-  #holdCalls(preparing: Promise<void>): Promise<void> {
-    // The waiting calls resume directly after this callback, so no new call can overtake them. They
-    // also receive any error.
-    const clear = (): void => {
-      if (this.#preparing === preparing) this.#preparing = null;
+  /** Calls `start` after `prepare`, and after all earlier calls have started or failed. */
+  #inOrder<T>(prepare: Preparation | null, start: () => Promise<T>): Promise<T> {
+    if (prepare === null && this.#held === null) return start();
+    const { clock } = this.#context.runtime;
+    const held = (this.#held ??= { wait: new Wait(clock), last: Promise.resolve() });
+    const prepared = held.last.then(() => prepare?.(held.wait));
+    const result = prepared.then(start);
+    // This callback runs after `start`, so no new call can overtake the held ones.
+    const release = (): void => {
+      if (held.last === last) this.#held = null;
     };
-    preparing.then(clear, clear);
-    return preparing;
+    const last = prepared.then(release, release);
+    held.last = last;
+    return result;
+  }
+
+  /** The preparation is retried until `signal` aborts, unless it meets a fatal error. */
+  #preparationOf({ framing, needsMetadata }: Needs, signal: AbortSignal): Preparation {
+    const { runtime, metadata, topic } = this.#context;
+    const earlierRefusal = this.#refusal;
+    return async (wait) => {
+      signal.throwIfAborted();
+      // A refusal also applies to the calls that were already waiting, which need not repeat it.
+      if (this.#refusal !== earlierRefusal) throw this.#refusal?.error;
+      const limits = { wait, signal, timeoutMs: Infinity };
+      try {
+        if (framing?.isReady === false) {
+          const prepared = framing.prepare({ ...limits, runtime, sinceMs: wait.sinceMs });
+          await new WaitReporter(runtime).during(wait, prepared);
+        }
+        if (needsMetadata) await findPartitionCount({ ...limits, metadata }, topic.name);
+      } catch (error) {
+        if (!signal.aborted) this.#refusal = { error };
+        throw error;
+      }
+    };
   }
 }

@@ -1,73 +1,9 @@
-import { utf8Decode } from "@sordini/base";
-import { coordinatorPartitionOf } from "@sordini/broker";
-import { type NewTopic, partitionOfKey } from "@sordini/client";
-import { scheduledRecordsTopic, topicByName } from "@sordini/metadata";
-import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
+import { partitionOfKey } from "@sordini/client";
+import { scheduledRecordsTopic } from "@sordini/metadata";
 import { expect, test } from "vitest";
-import { keepsAll, type Shape } from "../../src/cluster/shape.ts";
-import { createSdk } from "../../src/workload/sdk-client.ts";
-import { SmallCluster } from "../cluster/small-cluster.ts";
+import { single, start, tomorrow } from "./scheduler-cluster.ts";
 
-// These tests run the real SDK and listener against brokers in memory, in virtual time.
-
-const single = { brokers: 1, replicationFactor: 1, combined: true };
-const tomorrow = { delayMs: 86_400_000 };
 const resource = { type: "topic", name: "jobs" } as const;
-
-async function start(shape: Partial<Shape>, topic: Partial<NewTopic> = {}) {
-  const small = await SmallCluster.started({
-    controllers: 1,
-    retention: keepsAll,
-    messageBytesMax: 1 << 20,
-    segmentBytes: 1 << 20,
-    compression: "producer",
-    timestampType: "CreateTime",
-    ...shape,
-  });
-  const { cluster } = small;
-  const process = cluster.newClient();
-  const sdk = createSdk(cluster, process, { worksWithKafka: true });
-  const run = async <T>(promise: Promise<T>): Promise<T> => {
-    let isSettled = false;
-    void Promise.allSettled([promise]).then(() => (isSettled = true));
-    await small.until(() => isSettled);
-    return promise;
-  };
-  const admin = sdk.admin();
-  await run(admin.createTopics([{ name: "jobs", ...topic }]));
-  const topicOf = (name: string) => topicByName(cluster.image, name);
-  const coordinator = () => {
-    const shard = coordinatorPartitionOf(topicOf("jobs")?.topicId ?? "", 2);
-    return cluster.node(topicOf(scheduledRecordsTopic)?.partitions.get(shard)?.leader ?? -1);
-  };
-  const read = async (partition = 0) => {
-    const leader = topicOf("jobs")?.partitions.get(partition)?.leader ?? -1;
-    const replicas = [...(cluster.brokerAt(leader)?.replicas ?? [])];
-    const log = replicas.find(({ name }) => name === `jobs-${partition}`)?.log;
-    const records: ReturnType<typeof parse> = [];
-    if (!log) throw new Error(`jobs-${partition} has no leader`);
-    for (let offset = 0; offset < log.logEnd;) {
-      const request = { offset, bytesMax: 1 << 20, end: log.logEnd };
-      const { recordSets, nextOffset } = await run(Promise.resolve(log.read(request)));
-      records.push(...recordSets.flatMap(parse));
-      offset = nextOffset;
-    }
-    return records;
-  };
-  const values = async (partition = 0) => (await read(partition)).map(({ value }) => value);
-  const queue = sdk.queue("jobs", { group: "g" });
-  return { small, process, sdk, admin, queue, run, topicOf, coordinator, read, values };
-}
-
-function parse(bytes: Uint8Array) {
-  return [...iterateBatches(bytes)]
-    .flatMap((batch) => [...iterateRecords(recordBytesOf(bytes, batch), batch.header)])
-    .map((record) => ({
-      value: record.value && utf8Decode(record.value),
-      timestamp: record.timestamp,
-      headers: record.readHeaders().map(({ key }) => key),
-    }));
-}
 
 test("a record arrives on time in its key's partition, and calls keep their order", async () => {
   const { small, process, queue, run, read, topicOf } = await start(single, { partitions: 5 });
@@ -206,52 +142,6 @@ test("a job repeats once for each tick, once after an outage, and not after canc
   await small.pass(5_000);
   expect(await values()).toEqual(["a", "a", "b"]);
   await expect(run(queue.repeat({ value: "" }, { id: "r", cron: "x" }))).rejects.toThrow("five");
-});
-
-test("delayed calls wait through an outage for deliveryTimeoutMs, as a send does", async () => {
-  const { small, process, queue, run, values, coordinator } = await start(single);
-  await run(queue.add({ value: "cancelled" }, { id: "a", ...tomorrow }));
-  const node = coordinator();
-  node.kill();
-  const neverConnected = createSdk(small.cluster, process, { worksWithKafka: true }).queue("jobs");
-  const calls = Promise.allSettled([
-    queue.cancel("a"),
-    neverConnected.add({ value: "first" }, { delayMs: 1 }),
-    process.sleep(1_000).then(() => queue.add({ value: "queued" }, { delayMs: 1 })),
-  ]);
-  await small.pass(100_000);
-  node.start();
-  const added = { status: "fulfilled", value: { isDuplicate: false } };
-  expect(await run(calls)).toMatchObject([{ value: true }, added, added]);
-  await small.pass(1_000);
-  expect((await values()).map(String).toSorted()).toEqual(["first", "queued"]);
-});
-
-test("a delayed job is not retried after its caller has aborted", async () => {
-  const { small, process, queue, run, values, coordinator } = await start(single);
-  await run(queue.cancel("first"));
-  const node = coordinator();
-  node.kill();
-  const aborting = new AbortController();
-  void process.sleep(1_000).then(() => aborting.abort());
-  const added = queue.add({ value: "aborted" }, { delayMs: 1, signal: aborting.signal });
-  expect(await run(Promise.allSettled([added]))).toMatchObject([{ status: "rejected" }]);
-  await small.pass(40_000);
-  node.start();
-  await run(queue.add({ value: "later" }, { delayMs: 1 }));
-  await small.pass(1_000);
-  expect(await values()).toEqual(["later"]);
-});
-
-test("a delayed call that times out names the last error", async () => {
-  const { small, sdk, run, coordinator } = await start(single);
-  const queue = sdk.queue("jobs", { producer: { deliveryTimeoutMs: 45_000 } });
-  await run(queue.cancel("a"));
-  coordinator().kill();
-  const calls = Promise.allSettled([queue.cancel("a"), queue.cancel("b")]);
-  await small.pass(45_100);
-  const reason = { name: "TimeoutError", message: expect.stringMatching(/within 45000 ms: \w/) };
-  expect(await run(calls)).toMatchObject([{ reason }, { reason }]);
 });
 
 test("on Apache Kafka, a delay fails with a clear error", async () => {
