@@ -1,5 +1,5 @@
 import { setImmediate, setTimeout } from "node:timers/promises";
-import { assert, type LogSink } from "@sordini/base";
+import { abortable, assert, type LogSink } from "@sordini/base";
 import { shutdownMsMax } from "@sordini/broker";
 import type { HttpListener } from "@sordini/http";
 import { loadKeepingStrictness } from "@sordini/listeners/required-security";
@@ -21,7 +21,7 @@ import { sordiniVersion } from "@sordini/server-config/version";
 import { startHeartbeatFile } from "./heartbeat-file.ts";
 import { tuneProcess } from "./node-flags.ts";
 import { type RunningServer, startServer } from "./server.ts";
-import { listenForStop, whenStopped } from "./stop-signals.ts";
+import { listenForStop } from "./stop-signals.ts";
 import type { SupervisorOptions } from "./supervisor/supervisor.ts";
 
 /** The delay between two attempts to restart. */
@@ -194,7 +194,7 @@ export type ServerEnd =
   { readonly kind: "stopped" } | { readonly kind: "failed" | "restart"; readonly reason: string };
 
 /** Starts a server, waits until it must stop, and shuts it down. Throws ServerError. */
-async function runOnce(run: ServerRun): Promise<ServerEnd> {
+export async function runOnce(run: ServerRun): Promise<ServerEnd> {
   const { config, log, stop, http, onReady, onFatal } = run;
   http?.onStarting();
   const logged = run.notices.filter(({ level }) => level === "warn").map(({ message }) => message);
@@ -202,11 +202,12 @@ async function runOnce(run: ServerRun): Promise<ServerEnd> {
   const server = await startServer(config, { log, warnings, stop, httpsTls: http?.tls ?? null });
   if (server === null) return { kind: "stopped" };
   http?.onStarted(server.served);
-  const ended: Promise<ServerEnd> = Promise.race([
-    whenStopped(stop).then(() => ({ kind: "stopped" }) as const),
+  const endedItself = Promise.race([
     server.failed.then((reason) => ({ kind: "failed", reason }) as const),
     server.wantsRestart.then((reason) => ({ kind: "restart", reason }) as const),
   ]);
+  // A listener that stayed on `stop` would keep this server in memory after a restart.
+  const ended = abortable(endedItself, stop).catch(() => ({ kind: "stopped" }) as const);
   const isReady = await Promise.race([server.ready.then(() => true), ended.then(() => false)]);
   if (isReady) {
     cacheLoadedCode(); // This cannot wait, because short tests kill their servers within a second.
