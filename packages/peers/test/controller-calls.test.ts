@@ -75,3 +75,17 @@ test("a dry run is forwarded, and its plan returns unchanged", async () => {
   expect(await peers.forward(controller, { command, caller: null }, 5_000)).toEqual(plan);
   expect(planBalance).toHaveBeenCalledWith(command);
 });
+
+test("a broker that has stopped sends nothing more to a controller", async () => {
+  const planBalance = vi.fn(() => Promise.resolve({ error: "INVALID_REQUEST", message: "" }));
+  const reportDiskUsage = vi.fn(() => null);
+  const { peers, controller } = await connect({ planBalance, reportDiskUsage });
+  peers.close();
+  const command = { kind: "planBalance", drain: [1] } as const;
+  const unsent = { error: "BROKER_NOT_AVAILABLE" };
+  expect(await peers.forward(controller, { command, caller: null }, 5_000)).toMatchObject(unsent);
+  expect(await peers.reportDiskUsage(controller, report, 5_000)).toMatchObject(unsent);
+  expect(await peers.describeQuorum(controller, 5_000)).toMatchObject(unsent);
+  expect(planBalance).not.toHaveBeenCalled();
+  expect(reportDiskUsage).not.toHaveBeenCalled();
+});

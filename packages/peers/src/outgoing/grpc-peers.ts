@@ -35,6 +35,8 @@ import { openPeerStream } from "./peer-stream.ts";
 
 export type GrpcPeers = Peers & { close(): void };
 
+const shuttingDown = failure("BROKER_NOT_AVAILABLE", "This broker is shutting down");
+
 /** Creates the broker's gRPC connections to other nodes. `close` ends all of them. */
 export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}): GrpcPeers {
   const { log = silentLog } = options;
@@ -48,6 +50,9 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
   const pings = new Channels("broker", clusterId, options);
   const control = new Channels("controller", clusterId, options);
   let isClosed = false;
+  // After a restart inside the process, a retry of the stopped broker would reach the controller.
+  const callController = async <R>(node: NodeAddress, run: (client: Client) => Promise<R>) =>
+    isClosed ? { ...shuttingDown, controllerId: -1 } : run(control.to(node)).catch(toRedirect);
 
   return {
     openReplication: (target, hello, events) =>
@@ -57,28 +62,28 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
     openSession: (controller, registration, events) =>
       openSessionStream({ channels: control, inputGuard }, controller, { registration, events }),
     forward: (controller, request, timeoutMs) =>
-      send({ client: control.to(controller), timeoutMs }, request, clusterId).catch(toRedirect),
-    reportDiskUsage: (controller, report, timeoutMs) => {
-      const target = { client: control.to(controller), timeoutMs };
-      const request = { ...report, logs: [...report.logs] };
-      return call(target, controllerService.reportDiskUsage, request).then(() => null, toRedirect);
-    },
-    reportLogs: (controller, report, timeoutMs) => {
-      const target = { client: control.to(controller), timeoutMs };
-      const partitions = report.partitions.map(({ log, ...partition }) => ({
-        ...partition,
-        log: log && { ...log, epochs: [...log.epochs] },
-      }));
-      const request = { ...report, partitions };
-      return call(target, controllerService.reportLogs, request).then(() => null, toRedirect);
-    },
+      callController(controller, (client) => send({ client, timeoutMs }, request, clusterId)),
+    reportDiskUsage: (controller, report, timeoutMs) =>
+      callController(controller, async (client) => {
+        const request = { ...report, logs: [...report.logs] };
+        await call({ client, timeoutMs }, controllerService.reportDiskUsage, request);
+        return null;
+      }),
+    reportLogs: (controller, report, timeoutMs) =>
+      callController(controller, async (client) => {
+        const partitions = report.partitions.map(({ log, ...partition }) => ({
+          ...partition,
+          log: log && { ...log, epochs: [...log.epochs] },
+        }));
+        await call({ client, timeoutMs }, controllerService.reportLogs, { ...report, partitions });
+        return null;
+      }),
     describeQuorum: (controller, timeoutMs) =>
-      call({ client: control.to(controller), timeoutMs }, quorumService.describeQuorum, {}).then(
-        toQuorumDescription,
-        toRedirect,
+      callController(controller, (client) =>
+        call({ client, timeoutMs }, quorumService.describeQuorum, {}).then(toQuorumDescription),
       ),
     call: async (node, { brokerId, method, body }, timeoutMs) => {
-      if (isClosed) return failure("BROKER_NOT_AVAILABLE", "This broker is shutting down");
+      if (isClosed) return shuttingDown;
       const client = (node.role === "controller" ? control : direct).to(node);
       const request = { clusterId, brokerId, method, body, timeoutMs: Math.ceil(timeoutMs) };
       try {
