@@ -16,7 +16,7 @@ export interface ScheduledRecord {
 }
 
 /** Returns the latest time that a broker may take for the present, also at a delay's start. */
-export type LatestTime = (options: { readonly isDelay: boolean }) => Millis;
+export type LatestTime = (record: Pick<ScheduledRecord, "isDelay" | "deduplicateMs">) => Millis;
 
 /** Checks delayed delivery against the responses to clients. Each id belongs to a single client. */
 export class ScheduleHistory {

@@ -16,6 +16,7 @@ export type CloseMode =
 /** The part of `Network` that a connection uses. */
 export interface ConnectionHost {
   readonly world: World;
+  controlDelayMsMax: Millis;
   listener(node: NodeId, listenerRole: ListenerRole, host?: string): SimProcess | undefined;
   isBlocked(from: NodeId, to: NodeId): boolean;
   isListenerBlocked(from: NodeId, to: NodeId): boolean;
@@ -95,7 +96,16 @@ export class Connection {
    * counts against the link's bandwidth.
    */
   deliver(to: Side, callback: () => void, sizeBytes = 0): void {
-    this.#send(to, () => this.#process(to)?.run(callback), sizeBytes);
+    const network = this.#network;
+    const sentAtMs = network.world.nowMs;
+    const receive = (): void => {
+      if (this.#options.listenerRole === "controller") {
+        const delayMs = network.world.nowMs - sentAtMs;
+        network.controlDelayMsMax = Math.max(network.controlDelayMsMax, delayMs);
+      }
+      callback();
+    };
+    this.#send(to, () => this.#process(to)?.run(receive), sizeBytes);
   }
 
   /** Keeps the next messages to the given side from arriving within `delayMs`. */

@@ -57,6 +57,8 @@ export class Network implements ConnectionHost {
   config: NetworkConfig = defaultNetwork;
   /** Is called with the name and target of each call between brokers. Returns its extra delay. */
   onPeerCall: (name: string, target: NodeId) => Millis = () => 0;
+  /** The longest time so far until a message to or from a controller was handled. */
+  controlDelayMsMax: Millis = 0;
   readonly world: World;
   readonly #isListening: Network["listener"];
   readonly #connections = new Set<Connection>();

@@ -9,7 +9,7 @@ import {
 import { jobTickHeader } from "@sordini/model";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import type { CommittedLog, NumberedRecord } from "../../checkers/committed-log.ts";
-import { ScheduleHistory, TickHistory } from "../../checkers/schedule-history.ts";
+import { type LatestTime, ScheduleHistory, TickHistory } from "../../checkers/schedule-history.ts";
 import { delayedTopic, type SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import type { PartitionTruth } from "../groups/sdk-group.ts";
@@ -25,13 +25,17 @@ const unlimitedRetention = ["retention.ms", "retention.bytes"].map((key) => ({ k
 const pollMs = 20;
 /** The short delays have ended this long after the writers have stopped. */
 const drainMs = 3_000;
+/** A broker whose clock is wrong makes each delay this much longer (docs/limits/queues.md). */
+const delayMarginMs = 1_000;
+/** Each clock reading on the way to a broker is rounded down to a millisecond. */
+const roundingMs = 3;
 
 /** The clients of delayed delivery, and the checks of I90 to I92, I120 to I122 and L18. */
 export class SchedulerLoad {
   readonly #client: ClusterClient;
   readonly #truth: PartitionTruth;
   readonly #history = new ScheduleHistory((record) => this.#latestMs(record));
-  readonly #ticks = new TickHistory(() => this.#latestMs({ isDelay: false }));
+  readonly #ticks = new TickHistory(() => this.#latestMs({ isDelay: false, deduplicateMs: 0 }));
   readonly #writers: readonly [ScheduleWriter, ...ScheduleWriter[]];
   readonly #logs: readonly CommittedLog[];
   #isChecked = false;
@@ -133,11 +137,15 @@ export class SchedulerLoad {
     counts.add("scheduled records delivered");
   }
 
-  #latestMs({ isDelay }: { readonly isDelay: boolean }): number {
+  #latestMs({ isDelay, deduplicateMs }: Parameters<LatestTime>[0]): number {
     const { cluster, process } = this.#client;
-    // A broker whose clock is wrong starts a delay at the cluster's time, which reaches it late.
-    const lagMs = isDelay && cluster.world.hasClockFaults ? clockErrorMsMax : 0;
-    return process.wallMs() + lagMs + cluster.clockSkewMs;
+    const nowMs = process.wallMs() + cluster.clockSkewMs;
+    if (!isDelay || !cluster.world.hasClockFaults) return nowMs;
+    // A broker whose clock is wrong starts a delay at the cluster's time. That has come from the
+    // other clocks to the controller, and from there to the broker, so it is late by two messages.
+    const lagMs = Math.min(2 * cluster.network.controlDelayMsMax + roundingMs, clockErrorMsMax);
+    // The time for which an id is remembered has no margin.
+    return nowMs + (deduplicateMs > 0 ? lagMs : Math.max(0, lagMs - delayMarginMs));
   }
 
   get #isLost(): boolean {
