@@ -210,6 +210,18 @@ describe("imports", () => {
     ]);
   });
 
+  test("a source file that imports its own package by name", () => {
+    const files = {
+      ...manifest("storage"),
+      "packages/storage/src/journal/a.ts": `import "@sordini/storage";`,
+      "packages/storage/src/journal/b.ts": `require.resolve("@sordini/storage");`,
+      "packages/storage/test/a.test.ts": `import "@sordini/storage";`,
+    };
+    check(imports.importsAreAllowed, files, [
+      "packages/storage/src/journal/a.ts:1: import this module by its relative path",
+    ]);
+  });
+
   test("an import that runs upward through a file outside the directories", () => {
     const files = {
       ...manifest("storage"),

@@ -71,7 +71,8 @@ export function importsAreAllowed(repository: Repository): string[] {
   return [...repository.packages, ...repository.examples].flatMap((user) =>
     usesOf(user).flatMap((use) => {
       const target = byName.get(packageNameOf(use.specifier));
-      if (target === undefined || target === user) return [];
+      if (target === undefined) return [];
+      if (target === user) return checkOwnName(use);
       return [
         ...(mayImport(use, target.id)
           ? []
@@ -84,6 +85,17 @@ export function importsAreAllowed(repository: Repository): string[] {
       ];
     }),
   );
+}
+
+/**
+ * The rules for layers and cycles follow only relative imports. A source file may therefore use
+ * its own package's name only to locate a program that it starts.
+ */
+function checkOwnName(use: Use): string[] {
+  const { file, line, specifier } = use;
+  const isLocated = file.text.split("\n")[line - 1]?.includes(`.resolve("${specifier}")`);
+  if (file.isTest || isLocated) return [];
+  return [`${locationOf(use)}: import this module by its relative path`];
 }
 
 function mayImport({ user, file }: Use, target: string): boolean {
