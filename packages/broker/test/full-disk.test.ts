@@ -1,3 +1,4 @@
+import type { PartitionRef } from "@sordini/metadata";
 import { FileError } from "@sordini/storage";
 import { describe, expect, test } from "vitest";
 import { batchOf, callFrom } from "./client.ts";
@@ -32,6 +33,12 @@ async function fullOn(brokers: readonly number[]) {
   return { cluster, flights };
 }
 
+async function latestOf(cluster: TestCluster, ref: PartitionRef) {
+  const request = { ...ref, timestampMs: -1, leaderEpoch: -1 };
+  const leader = cluster.at(cluster.state(ref).leader);
+  return (await leader.listOffsets([request], callFrom("test")))[0];
+}
+
 describe("a broker whose disk is full", () => {
   test("keeps serving reads as the only replica, and is not fenced", async () => {
     const { cluster, flights } = await fullOn([1]);
@@ -64,11 +71,18 @@ describe("a broker whose disk is full", () => {
     await cluster.time.advance(10_000);
     const { leader, leaderEpoch } = cluster.state(flights);
     expect(leaderEpoch).toBeGreaterThan(0);
-    // The leader cannot tell whether anything after "a" is committed.
     expect(await cluster.at(leader).fetch(flights)).toMatchObject({ nextOffset: 1 });
     expect(await cluster.at(leader).produce(flights, ["c"])).toMatchObject({
       error: "KAFKA_STORAGE_ERROR",
     });
+  });
+
+  test("logs its failures to create logs at a limited rate", async () => {
+    const { cluster } = await fullOn([1]);
+    await cluster.topic("trains", { replicas: [1] });
+    await cluster.time.advance(15_000);
+    const lines = cluster.log.lines.filter(({ message }) => message === "Failed to create a log");
+    expect(lines).toHaveLength(2);
   });
 
   test("deletes the replicas of a deleted topic", async () => {
@@ -105,8 +119,55 @@ describe("a broker whose disk is full", () => {
     expect(tries().length).toBeGreaterThan(0);
     await cluster.shutdown(1, 100);
     const before = tries().length;
-    await cluster.time.advance(10_000);
+    await cluster.time.advance(30_000);
     expect(tries()).toHaveLength(before);
+  });
+});
+
+/** Commits "a", and sends "b", which only the brokers outside `full` can store. */
+async function leftAlone(full: readonly number[]) {
+  const cluster = await TestCluster.start([1, 2, 3]);
+  const configs = { "min.insync.replicas": "2", ...keepsAll };
+  const flights = await cluster.topic("flights", { replicas: [1, 2, 3], configs });
+  await cluster.at(1).produce(flights, ["a"]);
+  await cluster.time.advance(50);
+  for (const broker of full) fill(cluster, broker);
+  cluster.at(1).send(flights, ["b"]);
+  await cluster.time.advance(10_000);
+  expect(cluster.state(flights)).toMatchObject({ leader: 3, isr: [3] });
+  return { cluster, flights };
+}
+
+describe("a new leader whose followers are full", () => {
+  test("knows its high watermark if it could not store the later records", async () => {
+    const { cluster, flights } = await leftAlone([1, 2, 3]);
+    expect(await latestOf(cluster, flights)).toMatchObject({ offset: 1 });
+    expect(await cluster.at(3).read(flights)).toEqual(["a"]);
+  });
+
+  test.each([
+    ["has free space", false],
+    ["is full too", true],
+  ])("and that %s waits for a lower minimum if it has stored them", async (_, isFull) => {
+    const { cluster, flights } = await leftAlone([1, 2]);
+    if (isFull) {
+      fill(cluster, 3);
+      await cluster.topic("trains", { replicas: [3] });
+      await cluster.time.advance(5_000);
+    }
+    expect(await cluster.at(3).produce(flights, ["c"])).toMatchObject({
+      error: isFull ? "KAFKA_STORAGE_ERROR" : "NOT_ENOUGH_REPLICAS",
+    });
+    // The leader cannot tell whether its predecessor has committed "b".
+    expect(await latestOf(cluster, flights)).toMatchObject({ error: "OFFSET_NOT_AVAILABLE" });
+    expect(await cluster.at(3).fetch(flights)).toMatchObject({ nextOffset: 1 });
+
+    const resource = { type: "topic", name: "flights" } as const;
+    const changes = [{ resource, key: "min.insync.replicas", value: "1" }] as const;
+    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+    await cluster.time.advance(3_000);
+    expect(await latestOf(cluster, flights)).toMatchObject({ offset: 2 });
+    expect(await cluster.at(3).read(flights)).toEqual(["a", "b"]);
   });
 });
 

@@ -7,6 +7,7 @@ import {
   isFailure,
   type Millis,
   type NodeId,
+  RateLimitedLogger,
   sleep,
   unreachable,
 } from "@sordini/base";
@@ -27,7 +28,7 @@ import {
 } from "@sordini/replication";
 import type { PartitionLog } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
-import { slowRetryMs } from "../limits.ts";
+import { limitLogIntervalMs, slowRetryMs } from "../limits.ts";
 import { logConfigOf } from "../maintenance/replica-logs.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
@@ -83,12 +84,15 @@ export class ReplicaLifecycle {
   readonly #options: ReplicaLifecycleOptions;
   readonly #brokers: ReadonlyMap<NodeId, BrokerStatus>;
   readonly #resignations: IsrResignations;
+  readonly #warnings: RateLimitedLogger;
 
   /** The caller keeps `brokers` up to date. */
   constructor(options: ReplicaLifecycleOptions, brokers: ReadonlyMap<NodeId, BrokerStatus>) {
     this.#options = options;
     this.#brokers = brokers;
     this.#resignations = new IsrResignations(options);
+    const now = () => options.clock.monotonicMs();
+    this.#warnings = new RateLimitedLogger({ log: options.log, now, pauseMs: limitLogIntervalMs });
   }
 
   stop(): void {
@@ -347,8 +351,11 @@ export class ReplicaLifecycle {
   }
 
   #backOff(partition: ManagedPartition, error: Failure): Promise<void> {
-    const { log, timers, waits } = this.#options;
-    log.error("Failed to create a log", { partition: partition.name, ...error });
+    const { timers, waits } = this.#options;
+    this.#warnings.report(error.error, {
+      logMessage: "Failed to create a log",
+      fields: { partition: partition.name, ...error },
+    });
     partition.logError = error;
     waits.onReplicaChanged(partition.ref);
     return sleep(timers, slowRetryMs);

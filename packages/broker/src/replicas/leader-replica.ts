@@ -21,6 +21,7 @@ import {
   epochEndForConsumer,
   type FollowerProgress,
   type IsrProposal,
+  isUnderMinIsr,
   type Leader,
   leaderDurable,
   type LeaderOutput,
@@ -206,9 +207,23 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
       for (const observer of this.#observers) observer.onCommitted();
       this.followers.onLeaderChanged();
     }
-    // A leader whose disk failed must not shrink the ISR, because a follower has to take over.
-    if (output.propose !== null && this.#log.online) this.#host.propose(this, output.propose);
+    if (output.propose !== null && this.#mayPropose) this.#host.propose(this, output.propose);
     this.deletions.onProgress();
+  }
+
+  /**
+   * A leader whose log is offline must not shrink the ISR, because a follower has to take over. A
+   * full one that is alone in the ISR cannot shrink it. It needs a proposal once the minimum has
+   * been lowered, because nothing commits until the controller has cleared the eligible replicas.
+   */
+  get #mayPropose(): boolean {
+    if (this.#log.online) return true;
+    const { isr, elr } = this.#state;
+    return this.#isFull && isr.length === 1 && elr.length > 0 && !isUnderMinIsr(this.#state);
+  }
+
+  get #isFull(): boolean {
+    return !this.#log.online && this.#log.acceptsDeletions;
   }
 
   /** Returns an error if clients may not write to this partition, otherwise null. */
@@ -340,8 +355,12 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   /**
    * The high watermark to report to clients. It is undefined while this leader's high watermark may
    * still be lower than the previous leader's (KIP-207).
+   *
+   * On a full disk, the epoch may start after records that will never be durable. No leader can
+   * have committed those (I17), so it is enough to reach the durable end.
    */
   get visibleHighWatermark(): Offset | undefined {
+    if (this.#isFull && this.highWatermark >= this.#log.durableEnd) return this.highWatermark;
     return clientHighWatermark(this.#state);
   }
 
@@ -415,7 +434,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
 
   /** Checks for lagging followers. Returns false if no further checks are needed for now. */
   checkIsr(): boolean {
-    if (this.#hasEnded || !this.#log.online) return false;
+    if (this.#hasEnded || !this.#mayPropose) return false;
     const leader = this.#state;
     this.#checkCutOff();
     this.applyOutput(checkIsr(leader, this.#host.clock.monotonicMs()));
