@@ -6,6 +6,7 @@ import {
   installCondaProgram,
   installPostgres,
   installPythonProgram,
+  type PythonPackage,
 } from "@sordini/toolkit/installers";
 import { installKafkaScripts } from "@sordini/toolkit/kafka-scripts";
 
@@ -52,7 +53,8 @@ export const prerequisites: Readonly<Record<string, Prerequisite>> = {
   minio: fromCondaForge("minio-server"),
   duckdb: fromCondaForge("duckdb-cli"),
   spark: pythonWithJava({ name: "pyspark", version: "4.3.0" }),
-  flink: pythonWithJava({ name: "apache-flink", version: "2.3.0" }),
+  // This Flink has no build for Python 3.13 or newer, and a later one has no Kafka connector.
+  flink: pythonWithJava({ name: "apache-flink", version: "2.3.0", pythonVersion: "3.11" }),
 };
 
 function fromCondaForge(requirement: string): Prerequisite {
@@ -66,10 +68,11 @@ function fromCondaForge(requirement: string): Prerequisite {
  * Activates a cached virtual environment that has a large package, so that the page's own
  * `pip install` finds it there.
  */
-function pythonWithJava({ name, version }: { name: string; version: string }): Prerequisite {
+function pythonWithJava(program: Omit<PythonPackage, "requirements">): Prerequisite {
+  const python = program.pythonVersion === undefined ? hasPython : "command -v micromamba";
   return {
-    probe: `command -v java && ${hasPython}`,
-    install: async () => ({ path: [await installPythonProgram({ name, version })] }),
+    probe: `command -v java && ${python}`,
+    install: async () => ({ path: [await installPythonProgram(program)] }),
   };
 }
 

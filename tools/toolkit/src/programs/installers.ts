@@ -9,6 +9,8 @@ export interface PythonPackage {
   readonly version: string;
   /** The arguments of `pip install`: the library at that version, and its codecs. */
   readonly requirements: readonly string[];
+  /** The Python version, such as `3.12`, for a package that needs an older one than `python3`. */
+  readonly pythonVersion?: string;
 }
 
 /** Installs a package in its own virtual environment, and returns its Python interpreter. */
@@ -16,22 +18,28 @@ export async function installPythonPackage({
   name,
   version,
   requirements,
+  pythonVersion,
 }: PythonPackage): Promise<string> {
   const directory = installDirectory(`${name}-${version}`);
   const python = join(directory, "bin", "python");
   if (!existsSync(join(directory, "installed"))) {
-    await run("python3", ["-m", "venv", directory]);
+    await run(await installPython(pythonVersion), ["-m", "venv", "--clear", directory]);
     await run(python, ["-m", "pip", "install", "--quiet", ...requirements]);
     await run("touch", [join(directory, "installed")]);
   }
   return python;
 }
 
+/** Returns the machine's Python interpreter, or installs the given version from conda-forge. */
+async function installPython(version: string | undefined): Promise<string> {
+  if (version === undefined) return "python3";
+  return join(await installCondaProgram(`python=${version}`), "python3");
+}
+
 /** Installs a program from PyPI in its own virtual environment. */
-export async function installPythonProgram(program: {
-  readonly name: string;
-  readonly version: string;
-}): Promise<string> {
+export async function installPythonProgram(
+  program: Omit<PythonPackage, "requirements">,
+): Promise<string> {
   const requirements = [`${program.name}==${program.version}`];
   return dirname(await installPythonPackage({ ...program, requirements }));
 }
