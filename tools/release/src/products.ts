@@ -41,6 +41,12 @@ export const sordini: Product = {
     "packages/server/bin/enable-compile-cache.js": "",
     "packages/node-ports/src/process/compile-cache.ts":
       'export { cacheLoadedCode, cacheExecutedCode } from "./code-cache.js";',
+    // jks-js reads only JKS stores for us. Its PKCS#12 parser would add a second node-forge.
+    "node_modules/jks-js/lib/keystore/PKCS12Parser.js": "",
+    // jks-js uses this only if Node lacks `crypto.createPrivateKey`.
+    "node_modules/node-rsa/src/NodeRSA.js": "",
+    // The AWS SDK uses this only in a browser.
+    "node_modules/bowser/bowser.mjs": "",
   },
   entryFields: {
     type: "commonjs",

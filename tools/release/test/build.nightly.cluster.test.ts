@@ -71,14 +71,39 @@ test("the CLI connects to the cluster", () => {
 
 test("AWS's SDK is loaded for an S3 store, and by no static import", () => {
   const lib = join(directory, "node_modules/sordini/lib");
-  const importsIt = (file: string) =>
-    /^(const \S+ = )?require\("\.\/s3-driver/m.test(readFileSync(join(lib, file), "utf8"));
-  expect(readdirSync(lib).filter(importsIt)).toEqual([]);
+  const importersOf = (chunk: string) => {
+    const staticImport = new RegExp(String.raw`^(const \S+ = )?require\("\./${chunk}`, "m");
+    const importsIt = (file: string) => staticImport.test(readFileSync(join(lib, file), "utf8"));
+    return readdirSync(lib).filter(importsIt);
+  };
+  // An export to a bucket needs the SDK too, and is itself loaded on demand.
+  expect(importersOf("s3-driver")).toEqual(["bucket-chunk.js"]);
+  expect(importersOf("bucket-chunk")).toEqual([]);
   const login = ["AWS_ACCESS_KEY_ID=a", "AWS_SECRET_ACCESS_KEY=b"];
   const url = "s3://bucket?endpoint=http://127.0.0.1:1";
   const command = ["node", join(lib, "sordini.js"), "dev", "--object-store", url];
   const { stderr } = new UserShell(directory).run("env", ...login, ...command);
   expect(stderr).toContain("ECONNREFUSED");
+});
+
+test.each(["rsa.jks", "ec.jks", "rsa.p12"])("the CLI reads the key store %s", (name) => {
+  const shell = new UserShell(directory);
+  const properties = [
+    "security.protocol=SSL",
+    `ssl.keystore.location=${root}/packages/security/testdata/tls/keytool-${name}`,
+    "ssl.keystore.password=store-secret",
+    "ssl.key.password=key-secret",
+  ];
+  shell.write("client.properties", properties.join("\n"));
+  const command = ["node_modules/sordini/lib/sordini.js", "-b", cluster.bootstrap, "topic", "list"];
+  const { stderr } = shell.run("node", ...command, "--command-config", "client.properties");
+  // The listener has no TLS, so the command fails, but only after it has read the store.
+  expect(stderr).toContain("its listener does not use TLS");
+});
+
+test("the server contains one copy of node-forge", () => {
+  const licenses = join(directory, "node_modules/sordini/THIRD-PARTY-LICENSES");
+  expect(readFileSync(licenses, "utf8").match(/^node-forge /gm)).toHaveLength(1);
 });
 
 test.each(["client", "node_modules/sordini"])(
