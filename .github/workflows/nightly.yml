@@ -50,13 +50,12 @@ jobs:
         run: |
           conda create --yes --prefix "$RUNNER_TEMP/weed" --override-channels -c conda-forge seaweedfs
           echo "$RUNNER_TEMP/weed/bin" >> "$GITHUB_PATH"
-      # kafka-python 2.0.2 cannot be imported in Python 3.12.
       - if: matrix.part == 'clients' || matrix.part == 'chaos' || matrix.part == 'all-faults'
         uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
-        with: { python-version: "3.11" }
+        with: { python-version: "3.15" }
       - if: matrix.part == 'chaos' || matrix.part == 'all-faults'
         run: pip install confluent-kafka==2.16.2
-      # The page about S3 sinks gets rclone from conda-forge.
+      # The tests get rclone and older versions of Python from conda-forge.
       - if: matrix.part == 'clients'
         run: |
           conda create --yes --prefix "$RUNNER_TEMP/mamba" --override-channels -c conda-forge micromamba

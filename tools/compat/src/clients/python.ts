@@ -62,11 +62,12 @@ export const kafkaPython = pythonClient({
   canReauthenticate: true,
 });
 
-/** This old release is still common. It needs Python 3.11 or older. */
+/** This old release is still common. It cannot be imported in Python 3.12 or later. */
 export const legacyKafkaPython = pythonClient({
   name: "kafka-python-legacy",
   version: "2.0.2",
   requirements: ["kafka-python==2.0.2", "python-snappy", "lz4", "zstandard"],
+  pythonVersion: "3.11",
   adapter: "kafka_python_adapter.py",
   partitioner: "murmur2",
   isIdempotent: false,
