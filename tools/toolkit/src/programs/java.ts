@@ -32,6 +32,8 @@ export async function kafkaClassPath(version = kafkaVersion): Promise<string> {
   if (!existsSync(join(libraries, `connect-runtime-${version}.jar`))) {
     const pom = join(import.meta.dirname, "pom.xml");
     const goal = ["dependency:copy-dependencies", `-DoutputDirectory=${libraries}`];
+    // Kafka 3 brings a second SLF4J binding, which could replace the one that writes the logs.
+    goal.push("-DexcludeArtifactIds=slf4j-reload4j");
     const profile = version === connectorsVersion ? ["-Pconnectors"] : [];
     await run("mvn", ["-q", "-B", "-f", pom, `-Dkafka.version=${version}`, ...profile, ...goal]);
   }
