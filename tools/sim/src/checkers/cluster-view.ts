@@ -69,6 +69,8 @@ export interface Shown {
 export interface StateChecker {
   readonly name: string;
   afterEvent?(node: NodeView): void;
+  /** Called in the middle of the event in which a broker stops, while it still has its roles. */
+  onBrokerStopping?(node: NodeView): void;
   onRaftSend?(send: RaftSend): void;
   /** Called when a controller's directory was restored from an earlier copy. */
   onRaftRolledBack?(peer: Peer): void;

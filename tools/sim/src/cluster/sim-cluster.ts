@@ -338,6 +338,8 @@ export class SimCluster implements ClusterView, Listeners {
       applyEntries: this.#options.applyEntries,
       log: (node: SimNode) => this.#log(node),
       onRan: (node: SimNode) => void this.#touched.add(node),
+      onStopping: (node: SimNode) =>
+        this.#notifyCheckers((checker) => checker.onBrokerStopping?.(node)),
       onRaftSend: (node: SimNode, message: Uint8Array) => this.#onRaftSend(node, message),
       onMetadata: (node: SimNode, entries: readonly CommittedEntry[]) =>
         this.#notifyCheckers((checker) => checker.onMetadataPush?.({ to: node.nodeId, entries })),

@@ -83,6 +83,8 @@ export interface NodeHost {
   readonly log: (node: SimNode) => LogSink;
   /** Called after the node has run, so that it is checked. */
   readonly onRan: (node: SimNode) => void;
+  /** Called while a broker stops, after its features have stopped and before its roles end. */
+  readonly onStopping: (node: SimNode) => void;
   readonly onRaftSend: (node: SimNode, message: Uint8Array) => void;
   readonly onMetadata: (node: SimNode, entries: readonly CommittedEntry[]) => void;
   /** Called when the node's process exits by itself. */
@@ -356,6 +358,7 @@ export class SimNode implements NodeView {
         createQueues,
         createAppMonitor,
         objectStorage({ store: objectStore?.connect(process), limits: remoteLimitsOf(shape) }),
+        () => ({ stop: () => this.#host.onStopping(this) }),
       ],
       applyEntries: this.#host.applyEntries,
       openSchemaRegistry: simSchemaRegistry(process, new Chance(this.#rng("schema checker"))),

@@ -107,6 +107,11 @@ export class ReplicationChecker implements StateChecker {
     if (node.broker !== null) this.#checkReplicas(node, node.broker);
   }
 
+  /** A stop ends a backup's hold, so a leader can commit in the same event in which it ends. */
+  onBrokerStopping(node: NodeView): void {
+    this.afterEvent(node);
+  }
+
   /** Checks that clients only see committed offsets (I24). */
   onShown({ topicId, partition, end }: Shown): void {
     const model = this.#models.get(partitionKey({ topicId, partition }));
