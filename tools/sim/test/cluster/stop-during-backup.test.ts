@@ -21,13 +21,15 @@ test("the checker sees the commit of a leader that stops while a backup holds it
   await small.until(() => leaders().length > 0);
   const { node, view } = leaders()[0]!;
   const producer = sdk.producer({ acks: 1, idempotent: false, lingerMs: 0 });
-  let isHeld = false;
+  const isHeld = () => view.log!.durableEnd > view.replica.highWatermark;
+  const stopping = new AbortController();
   const repeat = async (action: () => Promise<unknown>) => {
-    while (!isHeld) await Promise.allSettled([action(), process.sleep(0.2)]);
+    while (!stopping.signal.aborted) await Promise.allSettled([action(), process.sleep(0.2)]);
   };
   void repeat(() => producer.send(permanentTopic, { value: "v" }));
   void repeat(() => sdk.admin().createBackup());
-  await small.until(() => (isHeld = view.log!.durableEnd > view.replica.highWatermark));
+  await small.until(isHeld);
+  stopping.abort();
 
   const { durableEnd } = view.log!;
   node.process!.run(() => node.broker!.stop());
