@@ -37,6 +37,12 @@ const commonSettings: Settings = {
   "super.users": "User:ANONYMOUS;User:admin;User:CN=admin",
 };
 
+/** Many tests write records with timestamps from 1970, which Kafka's next check would delete. */
+const noRetentionChecks: Settings = {
+  "log.initial.task.delay.ms": "86400000",
+  "log.retention.check.interval.ms": "86400000",
+};
+
 /** Kafka starts slowly, so the test files of one process take turns on one cluster. */
 let shared: Promise<Kafka> | null = null;
 
@@ -101,7 +107,12 @@ async function startKafka(version: string, settings: Settings) {
     classPath: await kafkaClassPath(version),
     nodeCount: nodeIds.length,
     javaFlags: ["-XX:TieredStopAtLevel=1"],
-    settings: { ...settings, ...commonSettings, ...(await securitySettings(directory, password)) },
+    settings: {
+      ...noRetentionChecks,
+      ...settings,
+      ...commonSettings,
+      ...(await securitySettings(directory, password)),
+    },
     extraListeners: (nodeId) => [
       `SASL_SSL://${saslNodes[nodeId - 1]?.address}`,
       `SSL://${mtlsNodes[nodeId - 1]?.address}`,

@@ -41,6 +41,8 @@ function fares(factor: number) {
 }
 
 test("recomputes a backfilled range beside the live app, and leaves nothing behind", async () => {
+  // On Kafka, the cluster still has the groups of other tests.
+  const earlierGroups = (await client.admin().listGroups()).map(({ group }) => group);
   await createTopics(client, 2, [rides, riders, totals, "alerts", "fixed"]);
   await using producer = client.producer();
   await producer.send(riders, { key: "ada", value: "oslo", timestampMs: 1 });
@@ -71,7 +73,8 @@ test("recomputes a backfilled range beside the live app, and leaves nothing behi
   expect((await read(client, totals)).filter(({ value }) => Number(value) > 0)).toEqual([]);
   expect(live.probe().isReady).toBe(true);
   await expect.poll(ownTopics).toEqual([]);
-  expect((await admin.listGroups()).map(({ group }) => group)).toEqual(["fares"]);
+  const groups = (await admin.listGroups()).map(({ group }) => group);
+  expect(groups.filter((group) => !earlierGroups.includes(group))).toEqual(["fares"]);
   expect(readdirSync(stateDir)).toEqual([]);
 });
 
