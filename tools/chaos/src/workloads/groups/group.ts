@@ -118,7 +118,9 @@ export class Group implements AsyncDisposable {
         return holds();
       });
     } catch (error) {
-      throw new Error(`${(error as Error).message} (${this.assignment})`, { cause: error });
+      const known = await this.#describeMembers().catch(String);
+      const views = `members report ${this.assignment}; the coordinator reports ${known}`;
+      throw new Error(`${(error as Error).message} (${views})`, { cause: error });
     }
   }
 
@@ -154,6 +156,16 @@ export class Group implements AsyncDisposable {
     if (event.kind !== "processed") return;
     const { partition, offsets } = event;
     this.#next[partition] = Math.max(this.#next[partition] ?? 0, (offsets.at(-1) ?? -1) + 1);
+  }
+
+  /** This shows whether a member without partitions has left the group or waits in it. */
+  async #describeMembers(): Promise<string> {
+    const [description] = await this.#client.admin().describeGroups([this.#options.group]);
+    const members = (description?.members ?? []).map(
+      ({ clientId, assignment }) =>
+        `${clientId}: ${assignment.map(({ partition }) => partition).join(",") || "none"}`,
+    );
+    return `${description?.state} with ${members.join("    ")}`;
   }
 
   #isBalanced(): boolean {
