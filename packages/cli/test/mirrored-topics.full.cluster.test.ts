@@ -166,8 +166,7 @@ test("a queue opens at the promotion, at the start offset that was copied", asyn
   await expect
     .poll(() => admin.describeQueue("workers"), patient)
     .toHaveProperty("workers.0.assignment.0");
-  await using hasty = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs: 1000 });
-  const early = hasty.queue("jobs", { group: "workers" });
+  const early = client.queue("jobs", { group: "workers", producer: { deliveryTimeoutMs: 1000 } });
   await expect(early.add({ value: "early" }, { delayMs: 1 })).rejects.toThrow("mirror promote");
   expect(handled).toEqual([]);
   await mirror.promote();

@@ -19,6 +19,8 @@ interface Retries {
   readonly retryMs: number;
   /** Called before each retry. It may throw, which ends the retries. */
   readonly onRetry: (error: SordiniError) => void;
+  /** Called directly before each attempt is sent. It may throw too. */
+  readonly beforeSend: () => void;
 }
 
 /** Retries must end well before the coordinator forgets a writer, which takes 15 minutes. */
@@ -42,6 +44,7 @@ export class SchedulerRoute {
   alter(request: Omit<Body<typeof alterSchedule>, "timeoutMs">, retries?: Retries) {
     const { connections, requestTimeoutMs } = this.#context.brokers;
     return this.#retry((address, leftMs) => {
+      retries?.beforeSend();
       // The other half is for a second attempt, in case the connection was dropped silently.
       const timeoutMs = Math.min(leftMs, requestTimeoutMs / 2);
       const body = { ...request, timeoutMs: Math.ceil(timeoutMs * 0.8) };

@@ -162,11 +162,15 @@ export class ScheduledRecords {
     const { runtime, brokers } = this.#context;
     const lastEndMs = Math.max(...calls.map(({ endMs = 0 }) => endMs));
     const retryMs = Math.max(brokers.requestTimeoutMs, lastEndMs - runtime.clock.monotonicMs());
+    // Abandoned calls have been rejected already, so no caller sees this error.
+    const stopIfAbandoned = (): void => {
+      if (calls.every(isAbandoned)) throw new Error("No caller waits for this request");
+    };
     const onRetry = (error: SordiniError): void => {
-      if (calls.every(isAbandoned)) throw error;
+      stopIfAbandoned();
       this.#lastError = error;
     };
-    const response = this.#route.alter(request, { retryMs, onRetry });
+    const response = this.#route.alter(request, { retryMs, onRetry, beforeSend: stopIfAbandoned });
     const { results } = await response.finally(() => (this.#lastError = null));
     calls.forEach(({ resolve, reject }, i) => {
       const result = results[i];

@@ -43,6 +43,23 @@ test("delayed calls wait through an outage for deliveryTimeoutMs, as a send does
   expect((await values()).map(String).toSorted()).toEqual(["first", "queued"]);
 });
 
+test("a delayed job that is aborted between two attempts is not sent again", async () => {
+  const { small, queue, run, values, coordinator } = await start(single);
+  await run(queue.cancel("first"));
+  const node = coordinator();
+  node.kill();
+  const aborting = new AbortController();
+  const added = queue.add({ value: "aborted" }, { delayMs: 1, signal: aborting.signal });
+  const outcome = Promise.allSettled([added]);
+  await small.pass(10_000);
+  node.start();
+  await small.until(() => node.broker?.isFenced === false);
+  aborting.abort();
+  expect(await run(outcome)).toMatchObject([{ status: "rejected" }]);
+  await small.pass(10_000);
+  expect(await values()).toEqual([]);
+});
+
 test("a delayed job is not retried after its caller has aborted", async () => {
   const { small, process, queue, run, values, coordinator } = await start(single);
   await run(queue.cancel("first"));
