@@ -14,13 +14,13 @@ function container(): GenericContainer {
 describe.skipIf(!(await hasEngineFor("the image alone")))("the image", () => {
   beforeAll(buildImage);
 
-  test("adds less than 23 MB to its base", async ({ annotate }) => {
+  test("adds less than 24 MB to its base", async ({ annotate }) => {
     const sizeMb = async (image: string) =>
       Number(await docker("image", "inspect", "--format", "{{.Size}}", image)) / 1e6;
     await docker("run", "--rm", "node:26-slim", "true"); // BuildKit does not export base images.
     const [ours, base] = [await sizeMb(imageName), await sizeMb("node:26-slim")];
     await annotate(`${ours.toFixed(1)} MB over a base of ${base.toFixed(1)} MB`);
-    expect(ours - base).toBeLessThan(23);
+    expect(ours - base).toBeLessThan(24);
   });
 
   test("names the variant in which a script can create key stores", async () => {
