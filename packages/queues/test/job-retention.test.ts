@@ -4,8 +4,8 @@ import { TestCluster } from "@sordini/broker/test-cluster";
 import { limit } from "@sordini/broker/test-disk-limit";
 import type { ConfigResource } from "@sordini/metadata";
 import { restoreTimeKey } from "@sordini/model";
-import { expect, test } from "vitest";
-import { accept, groupId, settled, start, startCluster } from "./queue-member.ts";
+import { expect, test, vi } from "vitest";
+import { accept, groupId, optIn, reject, settled, start, startCluster } from "./queue-member.ts";
 
 const topic = { type: "topic", name: "jobs" } as const;
 
@@ -73,6 +73,37 @@ test("retention goes by the lower of the last two starts that it has read", asyn
   await queue.finishFirstJob();
   expect(await queue.logStartAfter(490)).toBe(0);
   expect(await queue.logStartAfter(600)).toBe(1);
+});
+
+test("a dead job that is retried while the coordinator's response is late stays", async () => {
+  const queue = await startQueue();
+  const { cluster, configure } = queue;
+  configure(topic, "retention.ms", 3_600_000);
+  configure({ type: "group", name: groupId }, "errors.deadletterqueue.topic.name", "dlq.jobs");
+  await cluster.topic("dlq.jobs", { configs: optIn });
+  const worker = queue.member("worker");
+  await worker.fetch();
+  expect(await worker.acknowledge(0, [reject, accept, accept])).toBe("NONE");
+  expect(await queue.logStartAfter(3_000)).toBe(0);
+
+  const { groups } = cluster.broker(queue.coordinator);
+  const read = groups.readShareProgress.bind(groups);
+  const late = Promise.withResolvers<void>();
+  const spy = vi.spyOn(groups, "readShareProgress").mockImplementationOnce(async (...request) => {
+    const progress = await read(...request);
+    await late.promise;
+    return progress;
+  });
+  await cluster.time.until(() => spy.mock.calls.length > 0);
+  await cluster.time.advance(20);
+  const retry = { groupId, topic: "jobs", action: "retry", id: "dead:0:dlq.jobs:0:0" } as const;
+  const retried = cluster.broker(1).api.changeJob(retry, callFrom("test"));
+  expect(await settled(cluster, retried)).toEqual({ isChanged: true });
+  configure(topic, "retention.ms", 1_000);
+  await cluster.time.advance(20);
+  late.resolve();
+  expect(await queue.logStartAfter(2_000)).toBe(0);
+  expect(await worker.fetch()).toEqual(["a:1"]);
 });
 
 test("health warns before the delay ends, and reports the loss on any later leader", async () => {
