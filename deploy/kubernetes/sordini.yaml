@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.
-# Digest: 65da0cc4bf0c8a66
+# Digest: 2c398540488e071a
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.

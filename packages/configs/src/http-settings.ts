@@ -10,7 +10,8 @@ export const httpSettings: Readonly<Record<string, ServerSetting>> = {
       "Where the node serves its probes, its metrics, the console and the schema registry, as a " +
       "list of `http://host:port` and `https://host:port`. HTTPS uses the `ssl.*` settings, " +
       "which the prefix `listener.name.http.` overrides. If the list is empty, no HTTP port is " +
-      "opened.",
+      "opened. An entry without a host, such as `http://:8080`, binds all interfaces. Outside " +
+      "the image, it binds only loopback if all of the node's other listeners do.",
   },
   "sordini.http.console.enable": {
     type: boolean(),

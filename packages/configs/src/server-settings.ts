@@ -83,8 +83,11 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     doc:
       "The addresses to listen on, as NAME://host:port. Port 0 selects a free port. By default " +
       "the server opens the listeners in advertised.listeners on all interfaces, or " +
-      "PLAINTEXT://127.0.0.1:9092 if that is not set either. Outside the image, a listener that " +
-      "advertises a loopback address binds only that address.",
+      "PLAINTEXT://127.0.0.1:9092 if that is not set either. An entry without a host, such as " +
+      "PLAINTEXT://:9092, binds all interfaces too. Outside the image, both bind only loopback " +
+      "if the listener advertises a loopback address, or if it is not advertised and all " +
+      "advertised and voter addresses are loopback addresses. The host 0.0.0.0 always binds " +
+      "all interfaces.",
   },
   {
     key: "advertised.listeners",

@@ -159,7 +159,7 @@ describe("routes", () => {
   });
 
   test("by default, a foreign host is refused on the loopback address of a wildcard", async () => {
-    const { metrics } = await serve({ "sordini.http.listeners": "http://:0" });
+    const { metrics } = await serve({ "sordini.http.listeners": "http://0.0.0.0:0" });
     const options = { headers: { host: "attacker.example", "accept-language": "en" } };
     expect(await get(metrics.replace("0.0.0.0", "127.0.0.1"), options)).toMatch(/^421 /);
   });

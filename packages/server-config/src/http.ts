@@ -23,9 +23,15 @@ export interface HttpConfig {
   readonly allowedHosts: readonly string[] | null;
 }
 
-/** Returns null if the node has no HTTP listener. Throws ConfigError. */
-export function readHttpConfig(given: GivenSettings): HttpConfig | null {
-  const endpoints = given.parsed("sordini.http.listeners", parseEndpoints) ?? [];
+/**
+ * Returns null if the node has no HTTP listener. An entry without a host binds `defaultHost`.
+ * Throws ConfigError.
+ */
+export function readHttpConfig(given: GivenSettings, defaultHost: string): HttpConfig | null {
+  const endpoints = givenHttpEndpoints(given).map((each) => ({
+    ...each,
+    host: each.host || defaultHost,
+  }));
   if (endpoints.length === 0) return null;
   const key = "sordini.http.authentication";
   const authentication = parseList(given.optional(key) ?? "") as HttpAuthentication[];
@@ -34,6 +40,11 @@ export function readHttpConfig(given: GivenSettings): HttpConfig | null {
   }
   const allowedHosts = given.parsed("sordini.http.allowed.hosts", parseHostNames);
   return { endpoints, authentication, allowedHosts };
+}
+
+/** Returns the entries of `sordini.http.listeners`, whose hosts may be empty. */
+export function givenHttpEndpoints(given: GivenSettings): HttpEndpoint[] {
+  return given.parsed("sordini.http.listeners", parseEndpoints) ?? [];
 }
 
 export function isHttps({ scheme }: HttpEndpoint): boolean {
@@ -45,7 +56,6 @@ export function urlOf(endpoint: HttpEndpoint): string {
   return `${endpoint.scheme}://${formatEndpoint(endpoint)}`;
 }
 
-/** As in `listeners`, an empty host means all interfaces. */
 function parseEndpoints(text: string): HttpEndpoint[] {
   return parseList(text).map((item) => {
     const [listener] = /^https?:\/\/.*:\d+$/i.test(item) ? parseListeners(item) : [];
@@ -53,7 +63,7 @@ function parseEndpoints(text: string): HttpEndpoint[] {
       throw new Error(`http://host:port or https://host:port, found "${item}"`);
     }
     const { name, host, port } = listener;
-    return { scheme: name === "HTTPS" ? "https" : "http", host: host || "0.0.0.0", port };
+    return { scheme: name === "HTTPS" ? "https" : "http", host, port };
   });
 }
 

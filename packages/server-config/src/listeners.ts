@@ -66,11 +66,11 @@ export function resolveListeners(configured: ListenerSettings): Listeners {
   checkPorts(endpoints);
   checkRoles(settings, endpoints);
   checkAdvertised(settings, endpoints);
-  const listeners = endpoints.map((endpoint) => ({
-    ...endpoint,
-    host: endpoint.host || "0.0.0.0",
-    advertised: advertisementOf(settings, endpoint),
-  }));
+  const listeners = endpoints.map((endpoint) => {
+    const advertised = advertisementOf(settings, endpoint);
+    const host = endpoint.host || interfaceOf(settings, { ...endpoint, host: advertised?.host });
+    return { ...endpoint, host, advertised };
+  });
   const isControllerListener = ({ name }: Listener): boolean =>
     settings.controllerNames.includes(name);
   const brokerListeners = listeners.filter((listener) => !isControllerListener(listener));
@@ -140,14 +140,20 @@ function endpointsOf(settings: ListenerSettings): readonly ListenerEndpoint[] {
 }
 
 /**
- * Returns the address to bind for an advertised listener. Only this machine can use a loopback
- * advertisement, except in a container, whose published ports arrive on another interface.
+ * Returns the address to bind for a listener whose user has chosen none. `host` is the advertised
+ * one, if any. Only this machine can use a loopback advertisement, except in a container, whose
+ * published ports arrive on another interface.
  */
-function interfaceOf(settings: ListenerSettings, { name, host }: ListenerEndpoint): string {
-  const { isContainer, controllerNames, voterHosts } = settings;
+function interfaceOf(
+  settings: ListenerSettings,
+  { name, host }: { readonly name: string; readonly host: string | undefined },
+): string {
+  const { isContainer, controllerNames, voterHosts, advertised } = settings;
+  if (isContainer) return "0.0.0.0";
+  if (host === undefined) return peerInterface({ ...settings, advertised: advertised ?? [] });
   // Other nodes find a controller in their list of voters, whatever it advertises.
   const hasRemotePeers = controllerNames.includes(name) && !voterHosts.every(isLoopback);
-  if (isContainer || hasRemotePeers || !isLoopback(host)) return "0.0.0.0";
+  if (hasRemotePeers || !isLoopback(host)) return "0.0.0.0";
   return host.toLowerCase() === "localhost" ? "127.0.0.1" : host;
 }
 

@@ -22,10 +22,11 @@ import { ConfigError, GivenSettings, showSetting } from "./given-settings.ts";
 import { readHttpConfig } from "./http.ts";
 import { withCertifiedHost, withHostsOf } from "./internal-listener.ts";
 import { ListenerConflict, type Listeners, resolveListeners } from "./listeners.ts";
-import { type Machine, thisMachine } from "./machine.ts";
+import { isLoopback, type Machine, thisMachine } from "./machine.ts";
 import {
   type Notice,
   noticesOfAdjusted,
+  noticesOfEmptyHosts,
   noticesOfListeners,
   noticesOfSecurity,
   noticesOfVoters,
@@ -58,6 +59,7 @@ export function loadConfig(
     ...noticesOfSettings([...latest.values()], config),
     ...noticesOfAdjusted(given, config),
     ...noticesOfListeners(given, config),
+    ...noticesOfEmptyHosts(given, config),
     ...noticesOfVoters(config),
     ...noticesOfSecurity(given, config),
   ];
@@ -157,7 +159,7 @@ function toServerConfig(
     ...listeners,
     internalListener: internalListenerOf(listeners, security),
     security,
-    http: readHttpConfig(given),
+    http: readHttpConfig(given, httpInterfaceOf(listeners, machine)),
     logDirectory: logDirectoryOf(given),
     listedDirectories: listedDirectoriesOf(given),
     objectStoreUrl: objectStoreUrlOf(given),
@@ -170,6 +172,13 @@ function toServerConfig(
     settings: given.canonical,
     acls: readAclSettings(given.canonical),
   };
+}
+
+/** HTTP is no more open than the other listeners, except that the image publishes its port. */
+function httpInterfaceOf(listeners: Listeners, { isContainer = false }: Machine): string {
+  const { brokerListeners, controllerListeners, internalListener } = listeners;
+  const others = [...brokerListeners, ...controllerListeners, internalListener ?? []].flat();
+  return !isContainer && others.every(({ host }) => isLoopback(host)) ? "127.0.0.1" : "0.0.0.0";
 }
 
 function internalListenerOf(

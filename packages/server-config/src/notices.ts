@@ -2,7 +2,8 @@ import { usesSasl, usesTls } from "@sordini/model";
 import type { AclSettings } from "@sordini/broker";
 import { parseListeners, serverConfigs } from "@sordini/configs";
 import type { GivenSettings } from "./given-settings.ts";
-import { isHttps } from "./http.ts";
+import { givenHttpEndpoints, isHttps } from "./http.ts";
+import { isLoopback } from "./machine.ts";
 import type { ServerConfig } from "./server-config.ts";
 
 /** A log line about a setting that is ignored, unknown or adjusted. It does not prevent startup. */
@@ -33,6 +34,31 @@ export function noticesOfListeners(given: GivenSettings, config: ServerConfig): 
     .map(({ name }) => ({
       level: "warn",
       message: `Ignoring the listener ${name}, because process.roles does not include controller`,
+    }));
+}
+
+/**
+ * Reports each listener without a host that binds loopback, where Kafka binds all interfaces. The
+ * node cannot tell whether a port is forwarded to it, as in a container of another image.
+ */
+export function noticesOfEmptyHosts(given: GivenSettings, config: ServerConfig): Notice[] {
+  const bound = [...config.brokerListeners, ...config.controllerListeners];
+  const kafka = (given.parsed("listeners", parseListeners) ?? []).map((entry) => {
+    const address = bound.find(({ name }) => name === entry.name)?.host;
+    return { ...entry, address, key: "listeners" };
+  });
+  const http = givenHttpEndpoints(given).map((entry, index) => {
+    const address = config.http?.endpoints[index]?.host;
+    return { ...entry, name: entry.scheme, address, key: "sordini.http.listeners" };
+  });
+  return [...kafka, ...http]
+    .filter(({ host, address = "" }) => host === "" && isLoopback(address))
+    .map(({ name, port, address, key }) => ({
+      level: "info",
+      message:
+        `The listener ${name}://:${port} binds only ${address}, because it names no host and ` +
+        "only this machine is told to use it. In a container, or behind a forwarded port, " +
+        `write ${name}://0.0.0.0:${port} in ${key}`,
     }));
 }
 

@@ -18,7 +18,10 @@ const machine = {
 
 function load(environment: Readonly<Record<string, string>>, file = image) {
   const properties = parseProperties(file, "server.properties");
-  return loadConfig([...properties, ...environmentProperties(environment)], machine);
+  return loadConfig([...properties, ...environmentProperties(environment)], {
+    ...machine,
+    isContainer: file === image,
+  });
 }
 
 test("Kafka 4's server.properties starts a single node without a warning", () => {

@@ -45,6 +45,7 @@ describe("listeners", () => {
     expect(config.brokerListeners.map(({ name }) => name)).toEqual(["INSIDE", "OUTSIDE"]);
     expect(notices.map(({ message }) => message)).toEqual([
       "Ignoring the listener CONTROLLER, because process.roles does not include controller",
+      expect.stringContaining("The listener OUTSIDE://:9092 binds only 127.0.0.1"),
     ]);
   });
 
@@ -87,6 +88,73 @@ describe("listeners", () => {
       KAFKA_ADVERTISED_LISTENERS: "CONTROLLER://localhost:9093",
     });
     expect(config.controllerListeners).toMatchObject([{ host }]);
+  });
+
+  describe("a listener without a host", () => {
+    /** These are the listeners of Kafka's sample file. */
+    const sample = {
+      ...combined,
+      KAFKA_CONTROLLER_QUORUM_VOTERS: "1@localhost:9093",
+      KAFKA_LISTENERS: "PLAINTEXT://:9092,CONTROLLER://:9093",
+      KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093",
+      SORDINI_HTTP_LISTENERS: "http://:8080",
+    };
+    const [local, all] = ["127.0.0.1", "0.0.0.0"];
+    const hostsOf = ({ brokerListeners, controllerListeners, http }: ServerConfig) =>
+      [...brokerListeners, ...controllerListeners, ...(http?.endpoints ?? [])].map(
+        ({ host }) => host,
+      );
+
+    test.each([
+      [{}, [local, local, local]],
+      [{ KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://localhost:9092" }, [local, local, local]],
+      [{ KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://broker-1:9092" }, [all, all, all]],
+      [{ KAFKA_CONTROLLER_QUORUM_VOTERS: "1@localhost:9093,2@b:9093" }, [local, all, all]],
+      [{ KAFKA_LISTENERS: "PLAINTEXT://0.0.0.0:9092,CONTROLLER://:9093" }, [all, local, all]],
+      [{ SORDINI_HTTP_LISTENERS: "http://0.0.0.0:8080" }, [local, local, all]],
+    ])("with %j, the broker, the controller and HTTP bind %j", (changed, hosts) => {
+      expect(hostsOf(load({ ...sample, ...changed }))).toEqual(hosts);
+    });
+
+    test("binds all interfaces if it advertises the host name", () => {
+      const { KAFKA_ADVERTISED_LISTENERS: _, ...unadvertised } = sample;
+      const machine = { hostName: "broker-1", isOwnHost: () => true };
+      const { config } = loadConfig(environmentProperties(unadvertised), machine);
+      expect(hostsOf(config)).toEqual([all, all, all]);
+    });
+
+    test.each([
+      [{}, [all, all, all]],
+      [{ KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://localhost:9092" }, [all, all, all]],
+      [
+        { KAFKA_LISTENERS: `PLAINTEXT://${local}:1,CONTROLLER://${local}:9093` },
+        [local, local, all],
+      ],
+    ])("binds all interfaces in the image, with %j", async (changed, hosts) => {
+      const { config } = await loadResolvingHosts({
+        properties: environmentProperties({ ...sample, ...changed }),
+        environment: { SORDINI_CONTAINER: "true" },
+      });
+      expect(hostsOf(config)).toEqual(hosts);
+    });
+
+    test("says how to open it, for another container", () => {
+      const { notices } = loadConfig(environmentProperties(sample));
+      expect(notices).toEqual([
+        {
+          level: "info",
+          message: expect.stringContaining("PLAINTEXT://0.0.0.0:9092 in listeners"),
+        },
+        { level: "info", message: expect.stringContaining("CONTROLLER://0.0.0.0:9093 in") },
+        { level: "info", message: expect.stringContaining("http://0.0.0.0:8080 in sordini.http") },
+      ]);
+      const advised = {
+        KAFKA_LISTENERS: "PLAINTEXT://0.0.0.0:9092,CONTROLLER://0.0.0.0:9093",
+        SORDINI_HTTP_LISTENERS: "http://0.0.0.0:8080",
+      };
+      const opened = loadConfig(environmentProperties({ ...sample, ...advised }));
+      expect([hostsOf(opened.config), opened.notices]).toEqual([[all, all, all], []]);
+    });
   });
 
   test("the controller listener defaults to the port in the voter list", () => {

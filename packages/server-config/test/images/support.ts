@@ -5,6 +5,7 @@ import type { Variables } from "../../src/images/convention.ts";
 import { applyImageConventions } from "../../src/images/apply.ts";
 import { defaultConfigFile, imageConfigFile } from "../../src/images/config-files.ts";
 import { type LoadedConfig, loadConfig } from "../../src/load.ts";
+import { thisMachine } from "../../src/machine.ts";
 import { parseProperties } from "../../src/properties.ts";
 
 const imageFile = join(import.meta.dirname, "../../../../deploy/server.properties");
@@ -35,7 +36,8 @@ export function loadInImage(
   };
   const environment = { ...variables, [containerVariable]: "true" };
   const file = parseProperties(files.read(configFile), configFile);
-  return loadConfig(applyImageConventions({ configFile, file, environment, overrides: [], files }));
+  const properties = applyImageConventions({ configFile, file, environment, overrides: [], files });
+  return loadConfig(properties, { ...thisMachine(), isContainer: true });
 }
 
 /** Returns the values that one listener uses for `keys`. */

@@ -142,6 +142,7 @@ export async function checkRendering(): Promise<void> {
   await run(["helm", "lint", "--strict", chartDirectory]);
   await checkMetricsLogin();
   await checkAuthorizer();
+  await checkNotes();
   await checkRevisions();
   await checkAdditions();
   for (const values of validValues) {
@@ -235,6 +236,25 @@ async function checkAuthorizer(): Promise<void> {
     assert.match(manifests, authorizer);
     assert.equal(manifests.includes("User:ANONYMOUS"), values === openInside);
     assert.doesNotMatch(await render({ ...values, acls: { enabled: false } }), authorizer);
+  }
+}
+
+/** The notes that `helm install` prints say whether a client needs no login. */
+async function checkNotes(): Promise<void> {
+  const command = [
+    "helm",
+    "install",
+    "sordini",
+    chartDirectory,
+    "--dry-run=client",
+    "--values",
+    "-",
+  ];
+  const withoutAcls = { acls: { enabled: false } };
+  const open = [{}, { ...clientsUse("SSL"), tls }, { ...onlyOutside, ...withoutAcls }];
+  for (const values of [...open, withSasl, { ...withSasl, ...withoutAcls }]) {
+    const notes = await run(command, JSON.stringify(values));
+    assert.equal(notes.includes("WARNING: This cluster is open"), open.includes(values));
   }
 }
 
