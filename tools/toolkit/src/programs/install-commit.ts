@@ -13,7 +13,7 @@ export interface InstalledCommit extends Disposable {
 
 const run = promisify(execFile);
 /** The tag or commit that `last-release` means. Update it after each release. */
-const lastRelease = "5205732ef";
+const lastRelease = "4d16ab3b7";
 /** The root of this checkout. */
 export const repository = join(import.meta.dirname, "..", "..", "..", "..");
 
