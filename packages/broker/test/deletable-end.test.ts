@@ -11,7 +11,7 @@ async function leaderWithUncommitted(configs: Readonly<Record<string, string>> =
   const ref = await cluster.topic("flights", { replicas: [1, 2] });
   await cluster.at(1).produce(ref, ["a"]);
   cluster.network.cut(1, 2);
-  await cluster.at(1).produce(ref, ["b", "c"], { acks: 1 });
+  await cluster.at(1).produce(ref, ["b", "c"], { acks: 0 });
   const resource = { type: "topic", name: "flights" } as const;
   const changes = Object.entries(configs).map(([key, value]) => ({ resource, key, value }));
   cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });

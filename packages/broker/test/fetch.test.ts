@@ -66,7 +66,7 @@ describe("fetch", () => {
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     await cluster.at(1).produce(flights, ["a"]);
     cluster.network.cut(1, 2);
-    await cluster.at(1).produce(flights, ["b"], { acks: 1 });
+    await cluster.at(1).produce(flights, ["b"], { acks: 0 });
     expect(await cluster.at(1).read(flights)).toEqual(["a"]);
     expect(await cluster.at(1).fetch(flights, { offset: 2 })).toMatchObject({ recordSets: [] });
   });

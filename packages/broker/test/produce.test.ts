@@ -21,14 +21,15 @@ describe("one broker", () => {
     expect(await cluster.at(1).read(flights)).toEqual(["a", "b", "c", "d"]);
   });
 
-  test("acks=0 completes synchronously, but acks=1 and acks=all do not", async () => {
+  test("no request completes before its records are written", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
-    expect(cluster.at(1).send(flights, ["a"], { acks: 0 }).responses).toHaveLength(1);
+    const silent = cluster.at(1).send(flights, ["a"], { acks: 0 });
     const written = cluster.at(1).send(flights, ["b"], { acks: 1 });
     const durable = cluster.at(1).send(flights, ["c"]);
-    expect([...written.responses, ...durable.responses]).toEqual([]);
+    expect([...silent.responses, ...written.responses, ...durable.responses]).toEqual([]);
     await cluster.time.settle();
+    expect(silent.responses).toMatchObject([{ baseOffset: 0 }]);
     expect(written.responses).toMatchObject([{ baseOffset: 1 }]);
     expect(durable.responses).toMatchObject([{ baseOffset: 2 }]);
   });

@@ -210,7 +210,7 @@ test("a committed record of a later epoch proves that a tail was replaced", asyn
   const configs = { "min.insync.replicas": "2" };
   const ref = await cluster.topic("flights", { replicas: [1, 2, 3], configs });
   for (const other of [2, 3]) network.cut(1, other);
-  await cluster.at(1).produce(ref, ["never committed"], { acks: 1 });
+  await cluster.at(1).produce(ref, ["never committed"], { acks: 0 });
   cluster.killAndFence(1);
   network.heal();
   await time.advance(50);

@@ -125,7 +125,7 @@ test("an emptied eligible replica notices that an older tail replaced its record
   await cluster.at(2).produce(ref, ["a"]);
   network.cut(1, 2);
   cluster.at(2).sendBatches(ref, batchOf(["once"], { id: 7, epoch: 0, baseSequence: 0 }));
-  await cluster.at(2).produce(ref, ["b"], { acks: 1 });
+  await cluster.at(2).produce(ref, ["b"], { acks: 0 });
   await time.advance(50);
   const withTail = await copyOf(disks.get(2)!);
   cluster.killAndFence(2);

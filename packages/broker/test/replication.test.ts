@@ -234,7 +234,7 @@ describe("streams", () => {
     const cluster = await TestCluster.start([1, 2]);
     const flights = await cluster.topic("flights", { replicas: [1, 2] });
     cluster.network.hasBackpressure = true;
-    await cluster.at(1).produce(flights, ["a"], { acks: 1 });
+    await cluster.at(1).produce(flights, ["a"], { acks: 0 });
     const sent = cluster.at(1).send(flights, ["b"]);
     await cluster.time.advance(200);
     expect(sent.responses).toEqual([]);

@@ -102,7 +102,7 @@ test("no replica gives up its log while all have lost the same batch", async () 
 test("a diverged follower whose corrupt batch exists nowhere else is replaced", async () => {
   const { cluster, ref, mover, corrupt } = await start([1, 2]);
   cluster.network.cut(1, 2);
-  await cluster.at(1).produce(ref, ["x"], { acks: 1 });
+  await cluster.at(1).produce(ref, ["x"], { acks: 0 });
   cluster.controller.fence(1);
   await cluster.time.advance(50);
   corrupt(1, 5);

@@ -205,8 +205,9 @@ export const effectiveConfigs = {
   "sordini.durability": define("sordini.log.durability", "fsync", {
     type: oneOf<"fsync" | "page-cache">(["fsync", "page-cache"]),
     doc:
-      "When a write with acks=all is acknowledged. `fsync` waits until every in-sync replica has " +
-      "synced it to disk. `page-cache` only waits until each has written it to the page cache.",
+      "When a write is acknowledged. With `fsync`, acks=all and acks=1 wait until every in-sync " +
+      "replica has synced it to disk. With `page-cache`, as in Kafka, acks=all waits until each " +
+      "has written it to the page cache, and acks=1 only until the leader has.",
   }),
 } as const;
 

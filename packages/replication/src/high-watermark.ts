@@ -47,6 +47,20 @@ export function advanceHighWatermark(leader: Leader): boolean {
 }
 
 /**
+ * Returns the offset below which `acks=1` records are acknowledged (I152). It is the high
+ * watermark, unless the ISR is too small to commit. Then it is what the remaining members have
+ * synced, including proposed ones, which the controller may already count as in sync.
+ */
+export function acknowledgedEnd(leader: Leader): Offset {
+  if (!isUnderMinIsr(leader)) return leader.highWatermark;
+  let end = leader.durableEnd;
+  for (const follower of leader.followers) {
+    if (follower.inMaximalIsr) end = Math.min(end, follower.durableEnd);
+  }
+  return Math.max(end, leader.highWatermark);
+}
+
+/**
  * Returns the ISR members, possibly including the leader, that keep the records below `end` from
  * being committed. While no member has stored them, all are equally slow and none is returned.
  */

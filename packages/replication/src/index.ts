@@ -2,7 +2,12 @@ export { epochEndForConsumer, recordsAtRisk } from "./divergence.ts";
 export { AbortedIndex, type OffsetSpan } from "./aborted-index.ts";
 export * from "./push.ts";
 export * from "./follower.ts";
-export { effectiveMinIsr, isUnderMinIsr, membersDelaying } from "./high-watermark.ts";
+export {
+  acknowledgedEnd,
+  effectiveMinIsr,
+  isUnderMinIsr,
+  membersDelaying,
+} from "./high-watermark.ts";
 export * from "./isr.ts";
 export * from "./leader.ts";
 export * from "./lifecycle.ts";

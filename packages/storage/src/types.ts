@@ -90,7 +90,7 @@ export interface PartitionLog {
   readonly logStart: Offset;
   /** The log end offset, which the next record gets. It includes queued appends. */
   readonly logEnd: Offset;
-  /** The end of the records that were written to the operating system, as `acks=1` requires. */
+  /** The end of the records that were written to the operating system. */
   readonly writtenEnd: Offset;
   /** The end of the records that are durable under `config.durability`, as `acks=all` requires. */
   readonly durableEnd: Offset;

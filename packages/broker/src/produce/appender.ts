@@ -204,7 +204,7 @@ function locationOf({ baseOffset, nextOffset }: DuplicateBatch): LogLocation {
   return { baseOffset, end: nextOffset, sizeBytes: 0, appendTimeMs: -1 };
 }
 
-/** Responds immediately for `acks=0`, and otherwise once the batches are written or committed. */
+/** Responds once the batches satisfy the request's `acks`. */
 function respondAfterAcks(
   entry: PartitionRequest,
   location: LogLocation,
@@ -212,7 +212,6 @@ function respondAfterAcks(
 ): void {
   const { caller, acks, index, done } = entry;
   const { baseOffset, end, sizeBytes, appendTimeMs } = location;
-  if (acks === 0) done(index, { baseOffset, logStart: leader.logStart, appendTimeMs });
   const pending = { caller, acks, index, done, baseOffset, end, sizeBytes, appendTimeMs };
   leader.waitFor(pending, entry.timeoutMs);
 }

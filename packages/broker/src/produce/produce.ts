@@ -84,11 +84,9 @@ export class ProducePath {
   /** Appends the batches when the leader is ready. Until then they count towards the budget. */
   #appendAfterWait(request: PartitionRequest): void {
     const { budget, clock, waits } = this.#options;
-    const { partition, caller, acks } = request;
+    const { partition, caller, timeoutMs } = request;
     const heldBytes = partition.batches.length + entryOverheadBytes;
     budget.acquire(caller, heldBytes);
-    // An acks=0 producer expects no response, so its timeout does not apply.
-    const timeoutMs = acks === 0 ? requestTimeoutMsMax : request.timeoutMs;
     const deadlineMs = clock.monotonicMs() + timeoutMs;
     waits.wait(partition, { caller, timeoutMs }, () => {
       const remainingMs = Math.max(0, deadlineMs - clock.monotonicMs());
@@ -163,7 +161,7 @@ export class ProducePath {
     leader: LeaderReplica,
   ): void {
     const { budget, clock, wheel } = this.#options;
-    const { partition, index, caller, acks, timeoutMs, done, batches, verification } = entry;
+    const { partition, index, caller, timeoutMs, done, batches, verification } = entry;
     let heldBytes = partition.batches.length + entryOverheadBytes;
     budget.acquire(caller, heldBytes);
     // Recompression can turn a few bytes into a megabyte, which must be accounted for (I47).
@@ -178,7 +176,7 @@ export class ProducePath {
       return result;
     };
     const timeout = new QueueTimeout(() => done(index, queueTimedOut(timeoutMs, verification)));
-    if (acks !== 0) wheel.add(timeout, timeoutMs);
+    wheel.add(timeout, timeoutMs);
     const onReady = (result: ValidationResult): void => {
       budget.release(caller, heldBytes);
       verification?.release();

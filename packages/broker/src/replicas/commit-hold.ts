@@ -5,8 +5,8 @@ import type { PartitionTable } from "./partition-table.ts";
 
 /**
  * Stops the high watermarks of all leaders on this broker for a moment, so that no record becomes
- * readable or is acknowledged with `acks=all`. Responses to DeleteRecords wait too. Appends, syncs
- * and replication continue.
+ * readable or is acknowledged as committed. Responses to DeleteRecords wait too. Appends, syncs and
+ * replication continue.
  */
 export class CommitHold {
   readonly #partitions: PartitionTable;

@@ -12,6 +12,7 @@ import {
 import type { PartitionRef, TopicConfig } from "@sordini/metadata";
 import { type LocatedBatch, stampBatch } from "@sordini/records";
 import {
+  acknowledgedEnd,
   appended,
   appendFailure,
   type BrokerTable,
@@ -46,7 +47,7 @@ import type { AbortedBatches } from "./aborted-batches.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { controllerShortTimeoutMs } from "../limits.ts";
 import type { ColdLog } from "./cold-log.ts";
-import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
+import { type Completion, type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager, ProducerView } from "./producer-state-manager.ts";
 import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";
 import { Verifications } from "./verifications.ts";
@@ -207,6 +208,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
       for (const observer of this.#observers) observer.onCommitted();
       this.followers.onLeaderChanged();
     }
+    this.#waiters.onSynced(acknowledgedEnd(this.#state), this.logStart);
     if (output.propose !== null && this.#mayPropose) this.#host.propose(this, output.propose);
     this.deletions.onProgress();
   }
@@ -255,8 +257,9 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
    */
   checkAppendable(acks: Acks, origin: "new" | "copied" = "new"): Failure | null {
     if (this.config.isMirrored && origin === "new") return awaitsPromotion(this.name);
-    if (this.#cutOffError !== null && acks === -1 && this.isWritable) return this.#cutOffError;
-    return this.isWritable ? appendFailure(this.#state, acks) : this.logOfflineError();
+    if (!this.isWritable) return this.logOfflineError();
+    if (this.#completionOf(acks) === "written") return null;
+    return this.#cutOffError ?? appendFailure(this.#state, acks);
   }
 
   /** False if the log is offline. Committed records may still be readable. */
@@ -308,20 +311,27 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
    * be the case.
    */
   waitFor(pending: PendingAppend, timeoutMs: Millis): void {
-    // In Kafka, an acks=1 record of a partition with one replica is readable once it is
-    // acknowledged, and clients rely on that. In Sordini it becomes readable when it is durable, so
-    // the response waits until then.
-    const waitsForCommit = pending.acks === 1 && this.#state.replicationFactor === 1;
-    this.#waiters.add(waitsForCommit ? { ...pending, acks: -1 } : pending, timeoutMs);
+    this.#waiters.add(pending, this.#completionOf(pending.acks), timeoutMs);
     this.#waiters.onWritten(this.#log.writtenEnd, this.logStart);
     this.#waiters.onCommitted(this.highWatermark, this.logStart);
+    this.#waiters.onSynced(acknowledgedEnd(this.#state), this.logStart);
+  }
+
+  /**
+   * Unlike in Kafka, `acks=1` waits for the in-sync replicas, because many clients default to it,
+   * and any change of leader would lose their records (I152). On a partition with one replica,
+   * Kafka's clients rely on reading a record right after they have written it (I50).
+   */
+  #completionOf(acks: Acks): Completion {
+    if (acks === -1 || this.#state.replicationFactor === 1) return "committed";
+    return acks === 1 && this.config.durability === "fsync" ? "synced" : "written";
   }
 
   #timeoutError(acks: Acks): Failure {
     if (acks === -1 && !this.#hasEnded) return waitTimedOut(this.#state);
     return failure(
       "REQUEST_TIMED_OUT",
-      "The records were appended, but not written in time. They may still be stored.",
+      "The records were appended, but not replicated in time. They may still be stored.",
     );
   }
 

@@ -11,7 +11,7 @@ export interface PendingAppend {
   /** The offset to return on success. */
   readonly baseOffset: Offset;
   readonly appendTimeMs: Millis;
-  /** The offset that the written end (`acks=1`) or high watermark (`acks=all`) must reach. */
+  /** The offset after the last record. */
   readonly end: Offset;
   /** The bytes that stay in memory until the batches are written. */
   readonly sizeBytes: number;
@@ -19,6 +19,14 @@ export interface PendingAppend {
   readonly index: number;
   readonly done: ProduceDone;
 }
+
+/**
+ * What an append waits for.
+ * - "written": the leader has passed it to the operating system.
+ * - "synced": it is committed, or every member of an ISR that is too small to commit has synced it.
+ * - "committed": it is below the high watermark.
+ */
+export type Completion = "written" | "synced" | "committed";
 
 export interface ProduceWaitersOptions {
   readonly wheel: DeadlineWheel;
@@ -30,16 +38,16 @@ export interface ProduceWaitersOptions {
 /**
  * The pending appends of one partition, the equivalent of Kafka's produce purgatory. They are kept
  * in offset order, so only the head has to be checked when the log advances. The owner must report
- * every advance of the written end and the high watermark, or a producer would wait until it times
- * out.
+ * every advance of the three ends, or a producer would wait until it times out.
  */
 export class ProduceWaiters {
   readonly #wheel: DeadlineWheel;
   readonly #budget: Budget;
   readonly #timeoutError: (acks: Acks) => Failure;
-  /** Every append until it is written, including `acks=0`, so that its memory is accounted for. */
+  /** Every append until it is written, so that its memory is accounted for. */
   readonly #unwritten = new Fifo<Waiter>();
-  /** The `acks=all` appends that are not yet committed. */
+  /** These have their own queue, because they overtake `acks=all` while the ISR is too small. */
+  readonly #unsynced = new Fifo<Waiter>();
   readonly #uncommitted = new Fifo<Waiter>();
 
   constructor({ wheel, budget, timeoutError }: ProduceWaitersOptions) {
@@ -48,12 +56,13 @@ export class ProduceWaiters {
     this.#timeoutError = timeoutError;
   }
 
-  add(append: PendingAppend, timeoutMs: number): void {
-    const waiter = new Waiter(append, this.#timeoutError);
+  add(append: PendingAppend, completion: Completion, timeoutMs: Millis): void {
+    const waiter = new Waiter(append, completion, this.#timeoutError);
     this.#budget.acquire(append.caller, append.sizeBytes + entryOverheadBytes);
     this.#unwritten.push(waiter);
-    if (append.acks === -1) this.#uncommitted.push(waiter);
-    if (append.acks !== 0) this.#wheel.add(waiter, timeoutMs);
+    if (completion === "synced") this.#unsynced.push(waiter);
+    if (completion === "committed") this.#uncommitted.push(waiter);
+    this.#wheel.add(waiter, timeoutMs);
   }
 
   onWritten(writtenEnd: Offset, logStart: Offset): void {
@@ -62,8 +71,12 @@ export class ProduceWaiters {
       if (head === undefined || head.append.end > writtenEnd) return;
       this.#unwritten.shift();
       this.#written(head);
-      if (head.append.acks === 1) this.#succeed(head, logStart);
+      if (head.completion === "written") this.#succeed(head, logStart);
     }
+  }
+
+  onSynced(syncedEnd: Offset, logStart: Offset): void {
+    this.#complete(this.#unsynced, syncedEnd, logStart);
   }
 
   /**
@@ -72,13 +85,7 @@ export class ProduceWaiters {
    * because the high watermark advances only while enough replicas are in sync (KIP-966).
    */
   onCommitted(highWatermark: Offset, logStart: Offset): void {
-    for (;;) {
-      const head = this.#uncommitted.first;
-      if (head === undefined || head.append.end > highWatermark) return;
-      this.#uncommitted.shift();
-      this.#committed(head);
-      this.#succeed(head, logStart);
-    }
+    this.#complete(this.#uncommitted, highWatermark, logStart);
   }
 
   /** Fails all pending appends, because this replica can no longer commit them (I22, I26). */
@@ -90,22 +97,31 @@ export class ProduceWaiters {
     this.failUncommitted(error);
   }
 
-  /** Fails the pending `acks=all` appends. Their records may still be committed. */
+  /** Fails the appends that wait for replicas. Their records may still be committed. */
   failUncommitted(error: PartitionFailure): void {
-    for (const waiter of this.#uncommitted.drain()) {
-      this.#committed(waiter);
+    for (const waiter of [...this.#unsynced.drain(), ...this.#uncommitted.drain()]) {
+      this.#replicated(waiter);
       this.#fail(waiter, error);
     }
   }
 
-  /**
-   * Releases the memory of the batches. An `acks=all` waiter keeps its overhead until the commit.
-   */
-  #written({ append: { caller, acks, sizeBytes } }: Waiter): void {
-    this.#budget.release(caller, acks === -1 ? sizeBytes : sizeBytes + entryOverheadBytes);
+  #complete(queue: Fifo<Waiter>, end: Offset, logStart: Offset): void {
+    for (;;) {
+      const head = queue.first;
+      if (head === undefined || head.append.end > end) return;
+      queue.shift();
+      this.#replicated(head);
+      this.#succeed(head, logStart);
+    }
   }
 
-  #committed({ append }: Waiter): void {
+  /** Releases the memory of the batches. A waiter keeps its overhead while it waits for replicas. */
+  #written({ append: { caller, sizeBytes }, completion }: Waiter): void {
+    const overheadBytes = completion === "written" ? entryOverheadBytes : 0;
+    this.#budget.release(caller, sizeBytes + overheadBytes);
+  }
+
+  #replicated({ append }: Waiter): void {
     this.#budget.release(append.caller, entryOverheadBytes);
   }
 
@@ -123,14 +139,19 @@ export class ProduceWaiters {
 
 class Waiter extends Deadline {
   readonly append: PendingAppend;
+  readonly completion: Completion;
   readonly #timeoutError: (acks: Acks) => Failure;
-  #hasResponded: boolean;
+  #hasResponded = false;
 
-  constructor(append: PendingAppend, timeoutError: (acks: Acks) => Failure) {
+  constructor(
+    append: PendingAppend,
+    completion: Completion,
+    timeoutError: (acks: Acks) => Failure,
+  ) {
     super();
     this.append = append;
+    this.completion = completion;
     this.#timeoutError = timeoutError;
-    this.#hasResponded = append.acks === 0; // With acks=0, the response is sent on append.
   }
 
   /** Responds only once. An append that has timed out may still be written and committed later. */

@@ -55,7 +55,10 @@ export function produce(context: Context): Command {
     .argument("<topic>")
     .argument("[files...]", "Files to load, which may be gzipped (default: stdin)")
     .addOption(
-      new Option("--acks <acks>", "Wait for all in-sync replicas (all), the leader (1) or none (0)")
+      new Option(
+        "--acks <acks>",
+        "Wait for enough in-sync replicas (all), even too few (1), or none (0)",
+      )
         .argParser(suggesting(["all", "1", "0"], acknowledgements))
         .default("all" satisfies Acks),
     )

@@ -66,8 +66,10 @@ export type Acks = "all" | 1 | 0;
 export interface ProducerOptions {
   /**
    * When a record is acknowledged. With "all" (the default), once it is on the disk of every
-   * in-sync replica. With 1, once the leader has written it. With 0, the producer does not wait.
-   * Both 1 and 0 can lose records.
+   * in-sync replica. 1 waits for the same, but also accepts a record while fewer than
+   * `min.insync.replicas` are in sync, and that record can be lost. On Kafka, or with
+   * `sordini.durability=page-cache`, 1 waits only for the leader. With 0, the producer does not
+   * wait, and can lose records.
    */
   readonly acks?: Acks;
   /**

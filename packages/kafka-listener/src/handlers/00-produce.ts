@@ -1,4 +1,4 @@
-import { type Failure, isFailure, requestTimeoutMsDefault } from "@sordini/base";
+import { type Failure, isFailure, type Millis, requestTimeoutMsDefault } from "@sordini/base";
 import type {
   PartitionFailure,
   ProducePartition,
@@ -124,7 +124,8 @@ function append(
     ? { partitions: entries, onResult: finish }
     : withoutFailures(entries, finish);
   if (entries.length === 0) resolve(results);
-  const { acks, timeoutMs } = completionOf(request);
+  const { acks } = request;
+  const timeoutMs = timeoutOf(request);
   const transaction = transactionOf(request, version);
   void broker.produce({ acks, partitions, transaction, onResult }, { caller, timeoutMs, throttle });
   return promise;
@@ -160,14 +161,11 @@ function transactionOf(
 }
 
 /**
- * Returns the acks and the timeout to pass to the broker. An acks=0 request is run as acks=1, so
- * that the next request of its connection sees its records just as it would with acks=1. As in
- * Kafka, the request's timeout limits only the wait for replicas, because some clients send a
- * timeout of 0 with acks=0 or acks=1.
+ * Returns the timeout to pass to the broker. Kafka applies the request's timeout only to acks=all,
+ * so some clients send a timeout of 0 with acks=0 or acks=1.
  */
-function completionOf({ acks, timeoutMs }: ProduceRequest) {
-  if (acks !== 0 && acks !== 1) return { acks, timeoutMs };
-  return { acks: 1, timeoutMs: Math.max(timeoutMs, requestTimeoutMsDefault) };
+function timeoutOf({ acks, timeoutMs }: ProduceRequest): Millis {
+  return acks === -1 ? timeoutMs : Math.max(timeoutMs, requestTimeoutMsDefault);
 }
 
 function responseOf(topics: readonly Topic[], results: readonly Result[], context: Context) {

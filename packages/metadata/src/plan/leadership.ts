@@ -132,8 +132,8 @@ export function applyBrokerMode(
 
 /**
  * Applies `decide` to each partition of the broker. Leader changes take priority: a partition
- * without a working leader is unavailable, while one with a dead follower still serves consumers
- * and acks=1 producers.
+ * without a working leader is unavailable, while one with a dead follower still serves
+ * consumers.
  */
 export function* changeReplicas(
   draft: Draft,

@@ -62,6 +62,14 @@ export interface Shown {
   readonly end: Offset;
 }
 
+/** A broker is acknowledging the batch at this offset, which was sent with `acks=1`. */
+export interface AcksOneResponse {
+  readonly nodeId: NodeId;
+  readonly topicId: TopicId;
+  readonly partition: number;
+  readonly baseOffset: Offset;
+}
+
 /**
  * Checks invariants of the cluster's state, and throws `InvariantViolation` as soon as one is
  * violated. After each event it only receives the nodes that ran, which keeps a check cheap.
@@ -76,6 +84,8 @@ export interface StateChecker {
   onRaftRolledBack?(peer: Peer): void;
   onMetadataPush?(push: MetadataPush): void;
   onShown?(shown: Shown): void;
+  /** Called in the middle of the event in which the broker responds. */
+  onAcksOne?(response: AcksOneResponse, broker: Broker): void;
   /** Called when a process has crashed or stopped. Its memory is gone, but its disk remains. */
   onNodeEnded?(nodeId: NodeId): void;
   /** Called when a fault has modified the node's log files or replaced its disk. */

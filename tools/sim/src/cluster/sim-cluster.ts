@@ -32,6 +32,7 @@ import type {
   DurableRaft,
   Shown,
   StateChecker,
+  AcksOneResponse,
 } from "../checkers/cluster-view.ts";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { ListenerRole, Listeners } from "../network/listeners.ts";
@@ -340,6 +341,8 @@ export class SimCluster implements ClusterView, Listeners {
       onRan: (node: SimNode) => void this.#touched.add(node),
       onStopping: (node: SimNode) =>
         this.#notifyCheckers((checker) => checker.onBrokerStopping?.(node)),
+      onAcksOne: (response: AcksOneResponse, broker: Broker) =>
+        this.#notifyCheckers((checker) => checker.onAcksOne?.(response, broker)),
       onRaftSend: (node: SimNode, message: Uint8Array) => this.#onRaftSend(node, message),
       onMetadata: (node: SimNode, entries: readonly CommittedEntry[]) =>
         this.#notifyCheckers((checker) => checker.onMetadataPush?.({ to: node.nodeId, entries })),

@@ -44,7 +44,8 @@ import {
   type StoragePorts,
 } from "@sordini/storage";
 import { Chance } from "@sordini/toolkit/chance";
-import type { NodeView } from "../checkers/cluster-view.ts";
+import type { AcksOneResponse, NodeView } from "../checkers/cluster-view.ts";
+import { observeAcksOne } from "./observe-acks-one.ts";
 import type { Listeners } from "../network/listeners.ts";
 import type { KafkaEndpoint } from "../network/kafka-socket.ts";
 import type { CloseMode } from "../network/connection.ts";
@@ -85,6 +86,7 @@ export interface NodeHost {
   readonly onRan: (node: SimNode) => void;
   /** Called while a broker stops, after its features have stopped and before its roles end. */
   readonly onStopping: (node: SimNode) => void;
+  readonly onAcksOne: (response: AcksOneResponse, broker: Broker) => void;
   readonly onRaftSend: (node: SimNode, message: Uint8Array) => void;
   readonly onMetadata: (node: SimNode, entries: readonly CommittedEntry[]) => void;
   /** Called when the node's process exits by itself. */
@@ -265,6 +267,7 @@ export class SimNode implements NodeView {
       const { security } = this.#host;
       const options = { ...this.#brokerOptions(process, events), quarantine };
       const broker = security ? await security.createBroker(process, options) : new Broker(options);
+      observeAcksOne(broker, this.nodeId, this.#host.onAcksOne);
       const failed = await broker.start();
       if (failed !== null) throw new Error(failed.message);
       this.broker = broker;

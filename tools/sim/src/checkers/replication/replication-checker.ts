@@ -1,4 +1,4 @@
-import { partitionKey, type NodeId, type Offset, type PartitionKey } from "@sordini/base";
+import { assert, partitionKey, type NodeId, type Offset, type PartitionKey } from "@sordini/base";
 import type { Broker, ReplicaView } from "@sordini/broker";
 import {
   emptyImage,
@@ -10,12 +10,14 @@ import {
 } from "@sordini/metadata";
 import type { PartitionLog } from "@sordini/storage";
 import {
+  type AcksOneResponse,
   type DiskCorruption,
   InvariantViolation,
   type NodeView,
   type Shown,
   type StateChecker,
 } from "../cluster-view.ts";
+import { checkAcksOne } from "./acks-one.ts";
 import type { TrueTime } from "./arrivals.ts";
 import { CleanedEnds } from "./cleaned-ends.ts";
 import { TombstoneRemoval } from "./tombstone-removal.ts";
@@ -39,7 +41,7 @@ interface ObservedBroker {
 }
 
 /**
- * Checks I13, I15 to I22, I25 and I26 across all replicas. Each rule has its own file, and they
+ * Checks I13, I15 to I22, I25, I26 and I152 across all replicas. Each rule has its own file, and they
  * share a model of each partition with its true high watermark and committed epochs. After an
  * event, only the replicas that changed on that node are checked.
  *
@@ -119,6 +121,14 @@ export class ReplicationChecker implements StateChecker {
     if (end <= committed) return;
     const text = `clients see ${model?.name ?? topicId} up to ${end}`;
     throw new InvariantViolation("I24", `${text}, but only ${committed} is committed`);
+  }
+
+  onAcksOne(response: AcksOneResponse, broker: Broker): void {
+    const view = Iterator.from(broker.replicas).find(
+      ({ ref }) => ref.topicId === response.topicId && ref.partition === response.partition,
+    );
+    assert(view !== undefined, "a broker acknowledges only the records of its own replicas");
+    checkAcksOne(response, view, this.#modelOf(view));
   }
 
   onNodeEnded(nodeId: NodeId): void {

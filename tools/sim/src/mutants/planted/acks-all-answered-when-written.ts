@@ -9,8 +9,9 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicas/produce-waiters.ts",
-      fragment: "if (head.append.acks === 1) this.#succeed(head, logStart);",
-      replacement: "if (head.append.acks !== 0) this.#succeed(head, logStart);",
+      fragment: 'if (head.completion === "written") this.#succeed(head, logStart);',
+      replacement:
+        'if (head.completion === "written" || head.append.acks === -1) this.#succeed(head, logStart);',
     },
   ],
 } satisfies Mutant;

@@ -3,14 +3,14 @@ import { logFocus } from "../small-focus.ts";
 
 export default {
   name: "acks-one-answered-before-visible",
-  what: "The only replica acknowledges acks=1 before the record is below the high watermark.",
+  what: "The only replica completes acks=0, or acks=1 without syncs, before the record is readable.",
   breaks: ["I50"],
   focus: logFocus(["reset"], { kafkaRounds: 10, brokers: 1 }),
   edits: [
     {
       file: "packages/broker/src/replicas/leader-replica.ts",
-      fragment: "this.#state.replicationFactor === 1;",
-      replacement: "false;",
+      fragment: " || this.#state.replicationFactor === 1",
+      replacement: "",
     },
   ],
 } satisfies Mutant;
