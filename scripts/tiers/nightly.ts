@@ -41,6 +41,7 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
   "all-faults": [
     { command: "npm run chaos -- --minutes 30 --faults all" },
     { command: "npm run chaos -- --minutes 10 --faults all --no-direct-io" },
+    { command: "npm run chaos -- --minutes 10 --faults all --acks 1" },
     { command: "npm run chaos -- --workload groups --minutes 10 --faults all", needs: confluent },
     { command: "npm run chaos -- --workload queues --minutes 10 --faults all" },
     { command: "npm run chaos -- --workload streams --minutes 10 --faults all" },

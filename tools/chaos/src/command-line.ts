@@ -66,6 +66,7 @@ Options:
                       Clients: ${memberClients.join(", ")}
                       Default: ${defaultMembers}
   --client NAME       Producer library: ${generatorNames.join(", ")} (default: sordini)
+  --acks 1            Produce with acks=1 and without idempotence; for the log workload and the SDK
   --rate R            Records per second (default: 1000), or jobs per second (default: 100)
   --seed S            Seed for all random choices (default: random; the seed is printed)
   --page-cache        Use sordini.log.durability=page-cache instead of fsync
@@ -101,6 +102,11 @@ function runOf(values: Values): Run {
   const { workload = "log", "upgrade-from": from } = values;
   if (workload !== "scale") {
     refuse(values, { names: ["rounds"], reason: "requires --workload scale" });
+  }
+  if (workload !== "log") refuse(values, { names: ["acks"], reason: "requires --workload log" });
+  if (values.acks === "1") {
+    const names = ["client", "page-cache", "upgrade-from"] as const;
+    refuse(values, { names, reason: "cannot be combined with --acks 1" });
   }
   if (workload !== "groups") {
     refuse(values, { names: ["members"], reason: "requires --workload groups" });
@@ -155,6 +161,7 @@ function parse(args: readonly string[]) {
         rounds: { type: "string" },
         "upgrade-from": { type: "string" },
         client: { type: "string" },
+        acks: { type: "string" },
         rate: { type: "string" },
         seed: { type: "string" },
         history: { type: "string" },
@@ -177,6 +184,7 @@ function runOptions(values: Values, defaultRate = 1000): RunOptions {
     client: oneOf(values.client ?? "sordini", generatorNames, "--client"),
     recordsPerSecond: wholeNumber(rate, { option: "--rate", min: 1, max: 1e6 }),
     seed: wholeNumber(seed, { option: "--seed", min: 0, max: 2 ** 48 }),
+    acks: oneOf(values.acks ?? "all", ["all", "1"], "--acks") === "1" ? 1 : "all",
     durability: values["page-cache"] === true ? "page-cache" : "fsync",
     secure: values.secure ?? false,
     refusesDirectIo: values["no-direct-io"] ?? false,

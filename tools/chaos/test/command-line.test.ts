@@ -22,6 +22,7 @@ test("without arguments, the log workload runs under the default faults", () => 
       recordsPerSecond: 1000,
       durability: "fsync",
       client: "sordini",
+      acks: "all",
       seed: expect.any(Number),
     },
   });
@@ -40,6 +41,7 @@ test("every option of a kill run is parsed", () => {
       seed: 0,
       durability: "page-cache",
       client: "sordini",
+      acks: "all",
       secure: false,
       historyPath: "h.jsonl",
     },
@@ -116,6 +118,9 @@ test.each([
   ["--workload groups --members kafkajs,confluent-kafka", "have no assignor in common"],
   ["--members kafkajs", "--members requires --workload groups"],
   ["--upgrade-from main --minutes 1", "--minutes cannot be combined with --upgrade-from"],
+  ["--acks 0", "--acks 0: expected one of all, 1"],
+  ["--acks 1 --workload groups", "--acks requires --workload log"],
+  ["--acks 1 --client kafkajs", "--client cannot be combined with --acks 1"],
   ["50", "Unexpected argument '50'"],
 ])("%s is rejected", (line, message) => {
   expect(() => parse(line)).toThrow(UsageError);

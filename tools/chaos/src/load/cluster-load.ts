@@ -14,6 +14,8 @@ export interface LoadOptions {
   readonly topic: string;
   readonly partitions: number;
   readonly recordsPerSecond: number;
+  /** With 1, a retry may store a record twice. Default: "all". */
+  readonly acks?: "all" | 1 | undefined;
   readonly history: HistoryFile;
   readonly clock: RunClock;
   /** Called for every acknowledged record. */
@@ -24,9 +26,8 @@ const tickMs = 5;
 const firstRecordMsMax = 30_000;
 
 /**
- * Produces uniquely numbered records with acks=all, round-robin over all partitions. The rate is
- * fixed and does not depend on acknowledgements. Every send, acknowledgement and failure is written
- * to the history.
+ * Produces uniquely numbered records, round-robin over all partitions. The rate is fixed and does not
+ * depend on acknowledgements. Every send, acknowledgement and failure is written to the history.
  */
 export class ClusterLoad implements AsyncDisposable {
   readonly #options: LoadOptions;
@@ -45,10 +46,10 @@ export class ClusterLoad implements AsyncDisposable {
 
   constructor(options: LoadOptions) {
     this.#options = options;
-    const { bootstraps, credentials, openGenerator, topic, partitions } = options;
+    const { bootstraps, credentials, openGenerator, topic, partitions, acks } = options;
     this.#generators = bootstraps.map((bootstrap, index) => {
       const clientId = `chaos-producer-${index}`;
-      return openGenerator({ bootstrap, credentials, clientId, topic, partitions });
+      return openGenerator({ bootstrap, credentials, clientId, topic, partitions, acks });
     });
   }
 
@@ -139,7 +140,7 @@ export class ClusterLoad implements AsyncDisposable {
   }
 
   #sendOne(sentAtMs: number): void {
-    const { partitions, history } = this.#options;
+    const { partitions, history, acks } = this.#options;
     const name = this.#sent;
     const index = name % this.#generators.length;
     const generator = this.#generators[index] as Generator;
@@ -155,7 +156,7 @@ export class ClusterLoad implements AsyncDisposable {
     if (!isAccepted) return this.#block(generator);
     this.#paddingBytes = 0;
     this.#sent++;
-    history.write({ kind: "sent", atMs: sentAtMs, name, producer: index, once: true });
+    history.write({ kind: "sent", atMs: sentAtMs, name, producer: index, once: acks !== 1 });
   }
 
   #block(generator: Generator): void {

@@ -47,11 +47,14 @@ export function openHistory(path: string): HistoryFile {
   }
 }
 
-/** Runs every checker on a history file. */
-export async function checkHistoryFile(path: string): Promise<Verdict> {
+/** Runs every checker on a history file, after passing each event through `adjust`. */
+export async function checkHistoryFile(
+  path: string,
+  adjust = (event: HistoryEvent) => event,
+): Promise<Verdict> {
   const verifier = new HistoryVerifier();
   for await (const line of createInterface({ input: createReadStream(path) })) {
-    verifier.add(JSON.parse(line) as HistoryEvent);
+    verifier.add(adjust(JSON.parse(line) as HistoryEvent));
   }
   return verifier.verdict();
 }

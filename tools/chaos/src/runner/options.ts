@@ -6,6 +6,8 @@ export interface RunOptions {
   readonly client: GeneratorName;
   readonly recordsPerSecond: number;
   readonly seed: number;
+  /** The `acks` of the plain load. With 1 it is not idempotent. Default: "all". */
+  readonly acks?: "all" | 1;
   readonly durability: "fsync" | "page-cache";
   /** Whether the cluster uses TLS, SASL and ACLs. Default: false. */
   readonly secure?: boolean;

@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
+import type { Verdict } from "@sordini/toolkit/history";
 import { ClusterView, replicated } from "../cluster/cluster-view.ts";
 import { createWorkloadUser } from "../cluster/credentials.ts";
 import { rotations } from "../cluster/rotations.ts";
@@ -16,6 +17,7 @@ import { type Convergence, stopAndCompare } from "./convergence.ts";
 import { DeliveryRate } from "./delivery-rate.ts";
 import { type Environment, type EnvironmentOptions, inEnvironment } from "./environment.ts";
 import type { EpisodeOutcome } from "./episodes.ts";
+import { IsrWatch, SmallIsrPeriods } from "./isr-watch.ts";
 import { LeaderWatch } from "./leader-watch.ts";
 import { OffsetWatch } from "./offset-watch.ts";
 import { reportPage } from "./page/report-page.ts";
@@ -55,17 +57,35 @@ const inSyncMsMax = 60_000;
  */
 export function runScenario(scenario: Scenario, view: LiveView): Promise<RunReport> {
   return inEnvironment(scenario, view, async (environment, history) => {
-    const outcome = await run(scenario, { environment, history, view });
+    const periods = new SmallIsrPeriods();
+    const outcome = await run(scenario, { environment, history, view }, periods);
     history.close();
-    const report = reportOf(outcome, await checkHistoryFile(history.path));
+    const verdict = await checkHistoryFile(history.path, (event) => periods.excuse(event));
+    const verdicts = [...outcome.verdicts];
+    if (scenario.options.acks === 1) {
+      verdicts.push(excusedVerdict(verdict, await checkHistoryFile(history.path)));
+    }
+    const report = reportOf({ ...outcome, verdicts }, verdict);
     writeFileSync(report.reportPath, reportPage(report, outcome));
     return report;
   });
 }
 
+/** Counts the responses to `acks=1` that are outside the promise, by comparing both checks. */
+function excusedVerdict(promised: Verdict, all: Verdict): WorkloadVerdict {
+  const excused = all.acknowledged - promised.acknowledged;
+  const excusedLost = all.lost - promised.lost;
+  const text = `${excused} more acknowledged with too few replicas in sync, ${excusedLost} lost`;
+  return { figures: { excused, excusedLost }, rows: [["acks=1", text]], violations: [] };
+}
+
 type RunParts = Pick<RunContext, "environment" | "history" | "view">;
 
-async function run(scenario: Scenario, parts: RunParts): Promise<RunOutcome> {
+async function run(
+  scenario: Scenario,
+  parts: RunParts,
+  periods: SmallIsrPeriods,
+): Promise<RunOutcome> {
   const { options, partitions = 6, firstProgram } = scenario;
   const { environment, history, view } = parts;
   const { cluster, directory } = environment;
@@ -82,6 +102,7 @@ async function run(scenario: Scenario, parts: RunParts): Promise<RunOutcome> {
   const load = new ClusterLoad({
     ...where,
     openGenerator: scenario.openGenerator ?? generators[options.client],
+    acks: options.acks,
     bootstraps: rotations(cluster.bootstrap, producers),
     recordsPerSecond: scenario.plainRecordsPerSecond ?? options.recordsPerSecond,
     onDelivery: (delivery) => rate.observe(delivery),
@@ -91,7 +112,9 @@ async function run(scenario: Scenario, parts: RunParts): Promise<RunOutcome> {
   const tail = new TailReader({ ...where, name: "tail", bootstrap: cluster.bootstrap });
   const watch = new LeaderWatch({ admin, topic, clock });
   const offsets = new OffsetWatch({ admin, topic, history, clock });
-  for (const observer of [tail, watch, offsets]) {
+  const { clientOptions } = cluster;
+  const isrs = options.acks === 1 ? [new IsrWatch({ clientOptions, topic, clock, periods })] : [];
+  for (const observer of [tail, watch, offsets, ...isrs]) {
     observer.start();
     stack.defer(() => observer.stop());
   }
@@ -101,7 +124,7 @@ async function run(scenario: Scenario, parts: RunParts): Promise<RunOutcome> {
 
   const abortError = await errorMessageOf(() => scenario.drive(context));
   if (abortError !== null) view.log(abortError);
-  await Promise.all([watch.stop(), offsets.stop()]);
+  await Promise.all([watch, offsets, ...isrs].map((observer) => observer.stop()));
   const durationMs = Math.round(clock.now());
   const ending = await finish(scenario, context, tail);
   return {

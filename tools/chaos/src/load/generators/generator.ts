@@ -24,6 +24,8 @@ export interface GeneratorOptions {
   readonly clientId: string;
   readonly topic: string;
   readonly partitions: number;
+  /** Only the SDK's generator supports 1, which also turns idempotence off. Default: "all". */
+  readonly acks?: "all" | 1 | undefined;
 }
 
 /**

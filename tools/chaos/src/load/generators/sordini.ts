@@ -13,11 +13,11 @@ interface SordiniOptions extends Omit<GeneratorOptions, "credentials"> {
 
 /** Creates a producer of the Sordini SDK. `Sdk` may be the `Client` of another version. */
 export function openSordini(
-  { bootstrap, credentials, clientId, topic }: SordiniOptions,
+  { bootstrap, credentials, clientId, topic, acks = "all" }: SordiniOptions,
   Sdk = Client,
 ): Generator {
   const client = new Sdk({ bootstrap, ...credentials, clientId });
-  const producer = client.producer({ acks: "all", deliveryTimeoutMs, bufferBytes });
+  const producer = client.producer({ acks, deliveryTimeoutMs, bufferBytes });
   return {
     ready: () => producer.ready(topic),
     enqueue: (record, onDelivery) => producer.enqueue(topic, record, onDelivery),
