@@ -37,6 +37,7 @@ import { LogCleaner } from "./maintenance/log-cleaner.ts";
 import { LogQuarantine } from "./maintenance/log-quarantine.ts";
 import { LogScrubber } from "./maintenance/log-scrubber.ts";
 import { PartitionManager } from "./lifecycle/partition-manager.ts";
+import { Predecessors } from "./maintenance/predecessors.ts";
 import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
@@ -156,7 +157,8 @@ export class Broker {
     const logQuarantine = new LogQuarantine({ ...this.#components, quarantine, logs, log });
     const reports = [node, health, this.statistics, quarantine, quarantines, pauses, this.#waiting];
     const maintenance = [this.#retention, this.#cleaner, this.#scrubber, logQuarantine];
-    return [...reports, ...maintenance, groups, transactions, router, schemas];
+    const predecessors = new Predecessors(this.#components);
+    return [...reports, ...maintenance, predecessors, groups, transactions, router, schemas];
   }
 
   /** Fills the table of peer calls, the health collector and the operation table. */

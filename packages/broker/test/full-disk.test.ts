@@ -124,8 +124,11 @@ describe("a broker whose disk is full", () => {
   });
 });
 
-/** Commits "a", and sends "b", which only the brokers outside `full` can store. */
-async function leftAlone(full: readonly number[]) {
+/**
+ * Commits "a", and sends "b", which only the brokers outside `full` can store. Brokers 1 and 2 may
+ * crash before broker 3 has requested their high watermarks.
+ */
+async function leftAlone(full: readonly number[], { crashes }: { readonly crashes: boolean }) {
   const cluster = await TestCluster.start([1, 2, 3]);
   const configs = { "min.insync.replicas": "2", ...keepsAll };
   const flights = await cluster.topic("flights", { replicas: [1, 2, 3], configs });
@@ -133,14 +136,32 @@ async function leftAlone(full: readonly number[]) {
   await cluster.time.advance(50);
   for (const broker of full) fill(cluster, broker);
   cluster.at(1).send(flights, ["b"]);
+  await cluster.time.until(() => cluster.state(flights).leader === 3);
+  if (crashes) for (const broker of [1, 2]) cluster.killAndFence(broker);
   await cluster.time.advance(10_000);
   expect(cluster.state(flights)).toMatchObject({ leader: 3, isr: [3] });
   return { cluster, flights };
 }
 
+async function fillLater(cluster: TestCluster, broker: number): Promise<void> {
+  fill(cluster, broker);
+  await cluster.topic("trains", { replicas: [broker] });
+  await cluster.time.advance(5_000);
+}
+
 describe("a new leader whose followers are full", () => {
-  test("knows its high watermark if it could not store the later records", async () => {
-    const { cluster, flights } = await leftAlone([1, 2, 3]);
+  test.each([
+    ["has free space", false],
+    ["is full too", true],
+  ])("and that %s gets the high watermark from its predecessors", async (_, isFull) => {
+    const { cluster, flights } = await leftAlone([1, 2], { crashes: false });
+    if (isFull) await fillLater(cluster, 3);
+    expect(await latestOf(cluster, flights)).toMatchObject({ offset: 1 });
+    expect(await cluster.at(3).read(flights)).toEqual(["a"]);
+  });
+
+  test("needs no predecessor if it could not store the later records", async () => {
+    const { cluster, flights } = await leftAlone([1, 2, 3], { crashes: true });
     expect(await latestOf(cluster, flights)).toMatchObject({ offset: 1 });
     expect(await cluster.at(3).read(flights)).toEqual(["a"]);
   });
@@ -148,13 +169,9 @@ describe("a new leader whose followers are full", () => {
   test.each([
     ["has free space", false],
     ["is full too", true],
-  ])("and that %s waits for a lower minimum if it has stored them", async (_, isFull) => {
-    const { cluster, flights } = await leftAlone([1, 2]);
-    if (isFull) {
-      fill(cluster, 3);
-      await cluster.topic("trains", { replicas: [3] });
-      await cluster.time.advance(5_000);
-    }
+  ])("and that %s waits for a lower minimum if its predecessors are dead", async (_, isFull) => {
+    const { cluster, flights } = await leftAlone([1, 2], { crashes: true });
+    if (isFull) await fillLater(cluster, 3);
     expect(await cluster.at(3).produce(flights, ["c"])).toMatchObject({
       error: isFull ? "KAFKA_STORAGE_ERROR" : "NOT_ENOUGH_REPLICAS",
     });

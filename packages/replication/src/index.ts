@@ -16,6 +16,7 @@ export * from "./producer-codec.ts";
 export type { ProducerEntry } from "./producer-entry.ts";
 export * from "./producer-state.ts";
 export * from "./replica.ts";
+export * from "./succession.ts";
 export * from "./client-checks.ts";
 export * from "./tombstone-bounds.ts";
 export * from "./transaction-checks.ts";

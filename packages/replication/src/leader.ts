@@ -30,6 +30,7 @@ export function newLeader(
     brokerEpoch: context.brokerEpoch,
     leaderEpoch: assignment.leaderEpoch,
     epochStart: log.logEnd,
+    inheritedHighWatermark: null,
     config: context.config,
     partitionEpoch: assignment.partitionEpoch,
     replicas: assignment.replicas,

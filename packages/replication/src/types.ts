@@ -96,6 +96,8 @@ export interface Leader {
   readonly leaderEpoch: Epoch;
   /** The log end at the election. Clients see the high watermark once it reaches this (KIP-207). */
   readonly epochStart: Offset;
+  /** What earlier leaders have committed, if they have told this one. See succession.ts. */
+  inheritedHighWatermark: Offset | null;
   config: ReplicationConfig;
   partitionEpoch: number;
   replicas: readonly NodeId[];

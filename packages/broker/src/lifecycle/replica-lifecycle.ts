@@ -239,6 +239,10 @@ export class ReplicaLifecycle {
       const { role, leaderEpoch } = replica;
       const fields = { partition: partition.name, role, leaderEpoch };
       this.#options.log.debug("Changed the role of a replica", fields);
+      if (role !== "offline") {
+        const wasInSync = state.isr.includes(nodeId);
+        partition.joinedEpochs.onJoined({ leaderEpoch, leader: state.leader, wasInSync });
+      }
       switchRole(partition, change, { hosts, error: this.#notLeaderError(partition) });
     }
     partition.loadProducersAsFollower();

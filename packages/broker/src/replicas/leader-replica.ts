@@ -144,6 +144,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
    * waiting, since nothing was truncated.
    */
   onReelected(state: Leader, error: Failure): void {
+    this.#recordOutcome();
     this.#state = state;
     this.followers.drop(error);
     for (const observer of this.#observers) observer.onEpochStarted();
@@ -151,9 +152,17 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
 
   end(error: PartitionFailure): void {
     this.#log.endEpoch({ epoch: this.#state.leaderEpoch, highWatermark: this.highWatermark });
+    this.#recordOutcome();
     this.#hasEnded = true;
     this.stopAppends(error);
     for (const observer of this.#observers) observer.onEnded(error);
+  }
+
+  /** Keeps the last high watermark of the epoch, for a successor that cannot commit. */
+  #recordOutcome(): void {
+    const { leaderEpoch, highWatermark } = this.#state;
+    const isComplete = this.visibleHighWatermark !== undefined;
+    this.#partition.joinedEpochs.onLeadershipEnded(leaderEpoch, { highWatermark, isComplete });
   }
 
   /** Fails pending writes and detaches the followers. Committed records can still be read. */

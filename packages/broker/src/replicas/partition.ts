@@ -1,6 +1,11 @@
 import { type Epoch, type Failure, type Offset, sleep } from "@sordini/base";
 import { isInternalTopic, type PartitionRef, type TopicConfig } from "@sordini/metadata";
-import { type CleaningProgress, noCleaningProgress, type Replica } from "@sordini/replication";
+import {
+  type CleaningProgress,
+  JoinedEpochs,
+  noCleaningProgress,
+  type Replica,
+} from "@sordini/replication";
 import {
   LogClosedError,
   LogCorruptError,
@@ -85,6 +90,7 @@ export abstract class Partition implements ReplicaView {
   /** The number of unfinished operations that raise the log start or the local start. */
   runningDeletions = 0;
   readonly pins = new LogPins();
+  readonly joinedEpochs = new JoinedEpochs();
   /** The number of the cleaner's passes in this process that have changed the log's size. */
   compactionCount = 0;
   /** The `cleanedByAll` offset of earlier leader epochs, which may not be stored yet. */

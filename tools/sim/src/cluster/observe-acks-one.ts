@@ -1,5 +1,5 @@
 import { assert, type NodeId } from "@sordini/base";
-import type { Broker, BrokerApi } from "@sordini/broker";
+import type { Broker } from "@sordini/broker";
 import type { AcksOneResponse } from "../checkers/cluster-view.ts";
 
 /** Calls `observer` just before the broker acknowledges a batch of any client with `acks=1`. */
@@ -9,8 +9,8 @@ export function observeAcksOne(
   observer: (response: AcksOneResponse, broker: Broker) => void,
 ): void {
   const { produce } = broker.api;
-  const observed: BrokerApi["produce"] = (request, call) => {
-    if (request.acks !== 1) return produce(request, call);
+  const observed = (...[request, ...rest]: Parameters<typeof produce>) => {
+    if (request.acks !== 1) return produce(request, ...rest);
     const onResult: typeof request.onResult = (index, result) => {
       const ref = request.partitions[index];
       assert(ref !== undefined, "a result must belong to a partition of the request");
@@ -20,7 +20,7 @@ export function observeAcksOne(
       }
       request.onResult(index, result);
     };
-    return produce({ ...request, onResult }, call);
+    return produce({ ...request, onResult }, ...rest);
   };
   Object.assign(broker.api, { produce: observed });
 }

@@ -324,6 +324,7 @@ describe("a node responds to any request", () => {
         cleanedEndMin: number,
       }),
       verifyReplica: fc.record({ ...ref, leaderEpoch: number, ageMsMax: number }),
+      readEpochOutcome: fc.record({ ...ref, leaderEpoch: number }),
       readLetterFailures: fc.record({ groupId: text, partitions: fc.array(fc.record(ref)) }),
       readBacklogs: fc.record({
         queries: fc.array(fc.record({ ...ref, offset: number })),

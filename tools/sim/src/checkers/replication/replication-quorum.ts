@@ -28,8 +28,8 @@ export class ReplicationQuorum implements ReplicaRule {
     if (replica.role !== "leader") return;
     const isSameLeadership = before?.role === "leader" && before.leaderEpoch === now.leaderEpoch;
     const earlier = isSameLeadership ? before : now;
-    // A leader that returns to its stored high watermark commits nothing, if the model agrees.
-    const known = Math.max(earlier.highWatermark, stored);
+    // Adopting a stored or inherited high watermark commits nothing, if the model agrees.
+    const known = Math.max(earlier.highWatermark, stored, replica.inheritedHighWatermark ?? 0);
     if (now.highWatermark > Math.min(known, model.highWatermark)) {
       this.#checkAdvance(observation, { leader: replica, earlier });
     }
