@@ -166,8 +166,8 @@ export interface PartitionFailure extends Failure {
 
 export interface ProduceRequest extends Call {
   /**
-   * Any value outside `Acks` fails with INVALID_REQUIRED_ACKS. Even 0 completes only once the leader
-   * has written the batches, so that the next request of a connection sees them.
+   * Any value outside `Acks` fails with INVALID_REQUIRED_ACKS. Even 0 completes only once the
+   * leader has written the batches, so that the next request of a connection sees them.
    */
   readonly acks: Acks | number;
   readonly partitions: readonly ProducePartition[];

@@ -67,8 +67,8 @@ export function waitTimedOut(leader: Leader): Failure {
 /**
  * Returns the high watermark to report to clients, or undefined (OFFSET_NOT_AVAILABLE) until it has
  * reached the start of this leader epoch, or has been inherited. Before that, it may be lower than
- * what the previous leader reported (I15, KIP-207, B38). Records below `leader.highWatermark` may be
- * served either way.
+ * what the previous leader reported (I15, KIP-207, B38). Records below `leader.highWatermark` may
+ * be served either way.
  */
 export function clientHighWatermark(leader: Leader): Offset | undefined {
   if (leader.inheritedHighWatermark !== null) return leader.highWatermark;

@@ -55,8 +55,8 @@ export class JoinedEpochs {
   }
 
   /**
-   * Returns the epochs whose outcomes the leader of `leaderEpoch` can use, latest first. It may lack
-   * committed records from before `recoveryEpoch`, and from before it was last out of sync.
+   * Returns the epochs whose outcomes the leader of `leaderEpoch` can use, latest first. It may
+   * lack committed records from before `recoveryEpoch`, and from before it was last out of sync.
    */
   predecessorsOf(state: { leaderEpoch: Epoch; recoveryEpoch: Epoch }): readonly JoinedEpoch[] {
     const earlier = this.#epochs.filter(

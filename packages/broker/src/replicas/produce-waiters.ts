@@ -115,7 +115,7 @@ export class ProduceWaiters {
     }
   }
 
-  /** Releases the memory of the batches. A waiter keeps its overhead while it waits for replicas. */
+  /** Releases the memory of the batches. The overhead stays during the wait for replicas. */
   #written({ append: { caller, sizeBytes }, completion }: Waiter): void {
     const overheadBytes = completion === "written" ? entryOverheadBytes : 0;
     this.#budget.release(caller, sizeBytes + overheadBytes);

@@ -26,8 +26,8 @@ const tickMs = 5;
 const firstRecordMsMax = 30_000;
 
 /**
- * Produces uniquely numbered records, round-robin over all partitions. The rate is fixed and does not
- * depend on acknowledgements. Every send, acknowledgement and failure is written to the history.
+ * Produces uniquely numbered records, round-robin over all partitions. The rate is fixed and does
+ * not depend on acknowledgements. The history gets every send, acknowledgement and failure.
  */
 export class ClusterLoad implements AsyncDisposable {
   readonly #options: LoadOptions;

@@ -41,8 +41,8 @@ interface ObservedBroker {
 }
 
 /**
- * Checks I13, I15 to I22, I25, I26 and I152 across all replicas. Each rule has its own file, and they
- * share a model of each partition with its true high watermark and committed epochs. After an
+ * Checks I13, I15 to I22, I25, I26 and I152 across all replicas. Each rule has its own file, and
+ * they share a model of each partition with its true high watermark and committed epochs. After an
  * event, only the replicas that changed on that node are checked.
  *
  * It assumes that unclean elections are disabled, because one would violate I16.

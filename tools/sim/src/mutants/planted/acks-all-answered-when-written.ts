@@ -9,9 +9,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicas/produce-waiters.ts",
-      fragment: 'if (head.completion === "written") this.#succeed(head, logStart);',
-      replacement:
-        'if (head.completion === "written" || head.append.acks === -1) this.#succeed(head, logStart);',
+      fragment: 'if (head.completion === "written")',
+      replacement: 'if (head.completion === "written" || head.append.acks === -1)',
     },
   ],
 } satisfies Mutant;

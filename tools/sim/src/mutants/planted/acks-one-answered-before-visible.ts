@@ -3,7 +3,7 @@ import { logFocus } from "../small-focus.ts";
 
 export default {
   name: "acks-one-answered-before-visible",
-  what: "The only replica completes acks=0, or acks=1 without syncs, before the record is readable.",
+  what: "The only replica completes acks=0 before the record is below the high watermark.",
   breaks: ["I50"],
   focus: logFocus(["reset"], { kafkaRounds: 10, brokers: 1 }),
   edits: [
