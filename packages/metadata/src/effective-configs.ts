@@ -252,9 +252,10 @@ export function describeConfigs(
 ): readonly DescribedConfig[] {
   const { type, name } = resource;
   if (type === "topic") {
+    // Tools such as Strimzi's operator delete each of a topic's own settings that they do not know.
     const marks = [...restoreMarks].flatMap(([key, mark]) => {
       const value = configsOf(image, resource).get(key);
-      const layers = layerIfValid(mark.type, { key, value, source: "topic" });
+      const layers = layerIfValid(mark.type, { key, value, source: "default" });
       return value === undefined ? [] : [describeConfig({ ...mark, key }, layers)];
     });
     const settings = [...topicConfigs].map(([key, definition]) =>

@@ -324,7 +324,7 @@ test("a drain does not lower a factor below a minimum in the brokers' files", ()
   expect(cluster.play("mode 3 draining")).toContain("has min.insync.replicas=3");
 });
 
-test("a replacement keeps a retention that is longer than the one in the brokers' files", () => {
+test("a replacement must not omit a longer retention than that in the brokers' files", () => {
   const cluster = withBrokerFiles("log.retention.hours", "24");
   cluster.play("create orders retention.ms=259200000", "config topic:orders replace");
   expect(cluster.described("retention.ms")).toMatchObject({ value: "259200000", source: "topic" });

@@ -132,14 +132,3 @@ test("a broker's mode explains the leader changes that follow", async () => {
   );
   await expectEvents(events, "modes");
 });
-
-test("a replacement names the keys that it kept, even if it changed nothing", () => {
-  const world = new WatchedWorld();
-  world.play("brokers 1 2 3", "create orders cleanup.policy=compact retention.ms=-1");
-  expect(world.play("config topic:orders replace validate")).toEqual([]);
-  expect(world.play("config topic:orders replace")).toEqual([
-    "config.changed: The settings of topic orders were replaced, except for cleanup.policy, " +
-      "retention.ms, whose reset could lose records. To reset anyway, run " +
-      "`sordini config delete --topic orders cleanup.policy retention.ms`",
-  ]);
-});

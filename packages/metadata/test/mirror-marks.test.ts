@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { alterConfigs } from "../src/admin/alter-configs.ts";
 import { createTopics } from "../src/admin/create-topics.ts";
 import type { PermissionChecks } from "../src/authorization.ts";
-import { configsOf, emptyImage, plan, replayAll } from "../src/index.ts";
+import { configsOf, describeConfigs, emptyImage, plan, replayAll } from "../src/index.ts";
 import { contextWith } from "./histories.ts";
 
 type Values = Record<string, string | null>;
@@ -56,7 +56,21 @@ test.each<[Values, Values, string]>([
   expect(alter(before, change)).toEqual(expect.stringContaining(message));
 });
 
-test.each([mirror, promoted])("replacing all settings keeps %o", (marks) => {
+const restored = { [source]: "backup/t", "sordini.restore.time.ms": "9" };
+
+test.each([mirror, promoted, restored])("%o are described as defaults", (marks) => {
+  const image = replayAll(emptyImage, [
+    { kind: "topic", v: 1, topicId: "id", name: resource.name, internal: false },
+    ...Object.entries(marks).map(([key, value]) => {
+      return { kind: "configSet", v: 1, resource, key, value } as const;
+    }),
+  ]);
+  const described = describeConfigs(image, resource, { staticConfigs: new Map() });
+  expect(described.filter((each) => each.source !== "default")).toEqual([]);
+  expect(Object.fromEntries(described.map(({ key, value }) => [key, value]))).toMatchObject(marks);
+});
+
+test.each([mirror, promoted, restored])("replacing all settings keeps %o", (marks) => {
   expect(alter({ ...marks, "retention.ms": "1" }, {}, [resource])).toEqual(marks);
 });
 

@@ -26,10 +26,12 @@ function alter(policy: string, change: Change, { replaces = false, isCopy = fals
   return Object.fromEntries(configsOf(replayAll(image, planned.records), resource));
 }
 
-test("replacing the settings of _schemas, as kafkajs does, keeps it compacted", () => {
-  expect(alter("compact", { key: "retention.ms", value: "1000" }, { replaces: true })).toEqual({
+test("a replacement of the settings of _schemas must name those that it has", () => {
+  const refusal = alter("compact", { key: "retention.ms", value: "1000" }, { replaces: true });
+  expect(refusal).toContain("omits cleanup.policy=compact");
+  expect(refusal).not.toContain("config delete");
+  expect(alter("compact", { key, value: "compact" }, { replaces: true })).toEqual({
     [key]: "compact",
-    "retention.ms": "1000",
   });
 });
 

@@ -1,5 +1,12 @@
 import { entriesPerRequestMax, type Failure, failure, isFailure, type Steps } from "@sordini/base";
-import { checkConfig, configTypeOf, isDiscarded, parseList, storedValue } from "@sordini/configs";
+import {
+  checkConfig,
+  configTypeOf,
+  isDiscarded,
+  parseList,
+  restoreMarks,
+  storedValue,
+} from "@sordini/configs";
 import {
   type ConfigChange,
   isMirrorMark,
@@ -7,7 +14,6 @@ import {
   queueTopicsKey,
   restorePendingKey,
   restoreSourceKey,
-  restoreTimeKey,
 } from "@sordini/model";
 import { schemasTopic } from "@sordini/model/schemas";
 import { nullable, optional } from "valibot";
@@ -26,8 +32,8 @@ import { checkCompactionLags, checkConfigResource, checkPairs } from "../plan/co
 import { checkTieringConfigs } from "../plan/tiering-configs.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { checkGroupConfigs } from "../plan/group-configs.ts";
-import { isKeptWhenOmitted } from "../plan/kept-configs.ts";
 import { checkMirrorChange, setsMirrorMark } from "../plan/mirror-marks.ts";
+import { checkOmittedKeys } from "../plan/omitted-configs.ts";
 import { completeUnblockedMoves } from "../plan/partition-updates.ts";
 import type { ConfigPair, ConfigResource } from "../records.ts";
 import { boolean, list, oneOf, struct, text, type Schema } from "../command-schemas.ts";
@@ -40,7 +46,7 @@ export type { ConfigChange } from "@sordini/model";
 export interface AlterConfigs {
   readonly kind: "alterConfigs";
   readonly changes: readonly ConfigChange[];
-  /** For these resources, the keys that `changes` omits are reset; see `isKeptWhenOmitted`. */
+  /** For these resources, the keys that `changes` omits are reset; see `checkOmittedKeys`. */
   readonly replaced?: readonly ConfigResource[];
   readonly validateOnly: boolean;
 }
@@ -53,8 +59,6 @@ export interface AlterConfigsReply {
 
 export interface AlteredConfigs {
   readonly resource: ConfigResource;
-  /** The keys that a replacement omitted, but did not reset because they protect records. */
-  readonly kept?: readonly string[];
 }
 
 export interface ConfigFailure extends Failure {
@@ -204,25 +208,19 @@ function* planAlterConfigs(
   const results = [...resources].map(([id, resource]): AlteredConfigs | ConfigFailure => {
     const pairs = pairsOf(image, { resource, changes: changesOf.get(id) ?? [] }, edits);
     if (isFailure<readonly ConfigPair[]>(pairs)) return { ...pairs, resource };
-    const isReplaced = replacedIds.has(id) && !isStateTopic(image, resource, context);
     const current = configsOf(image, resource);
-    const omitted = isReplaced ? resetsForOmittedKeys(pairs, current) : [];
-    // A tool that manages a topic's settings must not end a restore, expire its records or remove
-    // the mark of a mirror.
-    const isMarked = current.has(restorePendingKey) || isMirrorMark(current.get(restoreSourceKey));
-    const marks = [restoreTimeKey, ...(isMarked ? [restorePendingKey, restoreSourceKey] : [])];
-    const kept = omitted
-      .map(({ key }) => key)
-      .filter((key) => isKeptWhenOmitted(image, { resource, key }, context));
-    const resets = omitted.filter(({ key }) => !marks.includes(key) && !kept.includes(key));
+    const omitted = replacedIds.has(id) ? omittedKeys(pairs, current) : [];
+    const resets = omitted.map((key) => ({ key, value: null }));
     const change = { topic: resource.name, pairs: [...pairs, ...resets] };
+    const holdsState = isStateTopic(image, resource, context);
     const inconsistent =
+      checkOmittedKeys(image, { resource, omitted, holdsState }, context) ??
       checkMirrorChange(change.pairs, current) ??
       checkCompactionLags(change.pairs, current) ??
       (resource.type === "topic" ? checkTieringConfigs(image, change, context) : null);
     if (inconsistent !== null) return { ...inconsistent, resource };
     for (const pair of change.pairs) setConfig(draft, resource, pair);
-    return kept.length > 0 ? { resource, kept } : { resource };
+    return { resource };
   });
   if (draft.image !== image) {
     yield* draft.addPartitions(completeUnblockedMoves(draft.image, context));
@@ -350,16 +348,13 @@ function editedList(
   return { key, value: after.join(",") };
 }
 
-/** Returns a reset for each key that is currently set and that `pairs` omits. */
-function resetsForOmittedKeys(
-  pairs: readonly ConfigPair[],
-  set: { keys(): Iterable<string> },
-): readonly ConfigPair[] {
+/**
+ * Returns the keys that are currently set and that `pairs` omits. The marks of restores and mirrors
+ * are not the user's settings, so a tool that replaces those neither sees nor removes them.
+ */
+function omittedKeys(pairs: readonly ConfigPair[], set: { keys(): Iterable<string> }): string[] {
   const named = new Set(pairs.map(({ key }) => key));
-  return [...set.keys()]
-    .filter((key) => !named.has(key))
-    .sort()
-    .map((key) => ({ key, value: null }));
+  return [...set.keys()].filter((key) => !named.has(key) && !restoreMarks.has(key)).sort();
 }
 
 function setConfig(draft: Draft, resource: ConfigResource, { key, value }: ConfigPair): void {

@@ -1,5 +1,4 @@
-import { counted, isFailure, quoted } from "@sordini/base";
-import { cli } from "@sordini/base/commands";
+import { counted, quoted } from "@sordini/base";
 import type { ClusterEvent } from "@sordini/model";
 import { deltaOfRecords } from "../apply.ts";
 import type { ConfigDelta, TopicDelta } from "../delta.ts";
@@ -21,7 +20,6 @@ export function describeChange(change: CommittedChange): ClusterEvent[] {
     ...brokers.flatMap((broker) => describeBroker(broker, change)),
     ...topics.flatMap((topic) => describeTopic(topic, change)),
     ...describeConfigs(changedConfigs, change),
-    ...describeKeptConfigs(change),
   ];
 }
 
@@ -59,23 +57,6 @@ function describeConfigs(deltas: readonly ConfigDelta[], change: CommittedChange
     const verb = change.command.kind === "createTopics" ? "set" : "changed";
     const values = configs.map(describeValue).join(", ");
     const message = `The settings of ${owner} were ${verb}${byPrincipal(change)}: ${values}`;
-    return { type: "config.changed", ...fields, message };
-  });
-}
-
-/** Kafka's response cannot say that a replacement has left some keys, so the timeline does. */
-function describeKeptConfigs(change: CommittedChange): ClusterEvent[] {
-  const { command, reply } = change;
-  if (command.kind !== "alterConfigs" || reply.kind !== command.kind) return [];
-  return reply.results.flatMap((result) => {
-    if (command.validateOnly || isFailure(result) || result.kept === undefined) return [];
-    const { resource, kept } = result;
-    const { owner, ...fields } = ownerOf(resource);
-    const scope = resource.type === "cluster" ? {} : { [resource.type]: resource.name };
-    const message =
-      `The settings of ${owner} were replaced${byPrincipal(change)}, except for ` +
-      `${kept.join(", ")}, whose reset could lose records. To reset anyway, run ` +
-      `\`${cli("config delete", [scope, ...kept])}\``;
     return { type: "config.changed", ...fields, message };
   });
 }

@@ -6,7 +6,7 @@ import {
   topicConfigValue,
 } from "../effective-configs.ts";
 import { emptyImage, type Image } from "../image.ts";
-import { protectiveServerKeys } from "./kept-configs.ts";
+import { protectiveServerKeys } from "./omitted-configs.ts";
 import type { ReplicaDefaults } from "../records.ts";
 
 // Eligibility depends on the settings that a broker applies. The controller's own server.properties
