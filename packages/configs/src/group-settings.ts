@@ -85,7 +85,8 @@ export const groupSettings = {
       "How long the offsets of a group are kept after its last member has left. Unless this is " +
       "set, an offset lasts 30 days longer than its topic's records can, and never expires in a " +
       "topic that is compacted or has no time limit. The default then applies only when " +
-      "`sordini.group.offsets.max.bytes` is nearly used up.",
+      "`sordini.group.offsets.max.bytes` is nearly used up. While this is unset, DescribeConfigs " +
+      "reports how long an offset lasts in a new topic.",
   }),
   "offsets.retention.check.interval.ms": clusterWide("600000", {
     type: integer("long", { min: 1 }),

@@ -58,6 +58,7 @@ import type {
   TopicState,
 } from "../api.ts";
 import type { ActiveController } from "./active-controller.ts";
+import { withDefaultsOfNewTopic } from "./described-defaults.ts";
 import type { Endpoint } from "../ports/ports.ts";
 
 /**
@@ -194,7 +195,14 @@ export class ClusterView implements MetadataView {
     if (refused !== null) return refused;
     // Every broker must describe a topic's configuration in the same way.
     if (type !== "broker") return describeConfigs(this.image, resource, { staticConfigs });
-    if (name === String(brokerId)) return describeConfigs(this.image, resource, this.#configs);
+    if (name === String(brokerId)) {
+      // No topic has the empty name, so no topic's overrides apply.
+      return withDefaultsOfNewTopic(describeConfigs(this.image, resource, this.#configs), {
+        ...this.topicConfig(""),
+        isChosen: this.isTopicSettingChosen("", "retention.ms"),
+        replicationFactor: this.setting("default.replication.factor"),
+      });
+    }
     return failure(
       "INVALID_REQUEST",
       `Broker ${brokerId} cannot describe the configuration of broker ${name}. ` +
@@ -278,8 +286,8 @@ export class ClusterView implements MetadataView {
   }
 
   /** Whether this setting has been set for the topic, or as a default for all topics. */
-  isTopicSettingChosen(topic: string, key: TopicConfigKey): boolean {
-    return isTopicConfigSet(this.image, { topic, key }, this.#configs);
+  isTopicSettingChosen(topic: string, key: TopicConfigKey, image = this.image): boolean {
+    return isTopicConfigSet(image, { topic, key }, this.#configs);
   }
 
   topicConfig(topic: string): TopicConfig {

@@ -299,6 +299,23 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     ],
   },
   {
+    request: "A broker's default `offsets.retention.minutes`",
+    kafka: "Seven days, and read-only",
+    sordini: "How long an offset lasts in a new topic, and dynamic",
+    reason: "A tool that writes seven days back would make offsets expire before their records.",
+    patterns: [
+      "DescribeConfigs v4 | the offsets' retention | *.value: 10080 -> *",
+      "DescribeConfigs v4 | the offsets' retention | *.readOnly: true -> absent",
+    ],
+  },
+  {
+    request: "AlterConfigs that omits a key whose reset would delete more or promise less",
+    kafka: "Resets the key",
+    sordini: "`INVALID_CONFIG`, which names the key",
+    reason: "Scripts use the request to change one key, and would make a compacted topic expire.",
+    patterns: ["AlterConfigs v2 | omits the policy | *: NONE -> INVALID_CONFIG"],
+  },
+  {
     request: "DescribeConfigs with synonyms",
     kafka: "Omits the default of some configs",
     sordini: "Always ends with the default",

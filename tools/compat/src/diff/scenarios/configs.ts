@@ -59,6 +59,17 @@ export const topicConfigs: Scenario = {
     const lags = configList({ "min.compaction.lag.ms": "10", "max.compaction.lag.ms": "5" });
     const request = { resources: [{ ...topicResource(topic), configs: lags }], validateOnly: true };
     await session.compare(apis.alterConfigs, "minimum lag above maximum lag", request);
+    const policy = {
+      ...topicResource(topic),
+      configs: configList({ "cleanup.policy": "compact" }),
+    };
+    await session.send(apis.alterConfigs, { resources: [policy], validateOnly: false });
+    await awaitMetadata(session);
+    const other = { ...policy, configs: configList({ "segment.ms": "3600000" }) };
+    await session.compare(apis.alterConfigs, "omits the policy", {
+      resources: [other],
+      validateOnly: true,
+    });
     const topics = [{ ...newTopic(session.names.create("lags")), configs: lags }];
     await session.compare(apis.createTopics, "minimum lag above maximum lag", { topics });
   },
@@ -75,6 +86,11 @@ export const otherConfigs: Scenario = {
       "the cluster": { resourceType: resourceTypes.broker, resourceName: "" },
       "a group": { resourceType: resourceTypes.group, resourceName: session.names.create("group") },
     };
+    const expiry = {
+      ...resources["this broker"],
+      configurationKeys: ["offsets.retention.minutes"],
+    };
+    await session.compare(apis.describeConfigs, "the offsets' retention", { resources: [expiry] });
     const configurationKeys = ["node.id", "message.max.bytes", "consumer.session.timeout.ms"];
     for (const [label, resource] of Object.entries(resources)) {
       const described = { resources: [{ ...resource, configurationKeys }], includeSynonyms: true };
