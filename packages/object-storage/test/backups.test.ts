@@ -93,6 +93,7 @@ test("a backup has inherited settings, and all values in their canonical form", 
       "local.retention.ms": "8000",
       "max.compaction.lag.ms": "604800000",
     },
+    chosenKeys: ["delete.retention.ms", "local.retention.ms"],
   });
 });
 

@@ -267,21 +267,33 @@ test("records that the cluster cannot parse keep only their own topics closed", 
   expect(f.steps).toEqual(["open good"]);
 });
 
+const unlimited = "9223372036854775807";
+const week = "604800000";
+const deadline = "max.compaction.lag.ms";
+
 test.each([
-  { inherited: "86400000", expected: ["86400000"] },
-  { inherited: "9223372036854775807", expected: [] },
+  { key: deadline, inherited: "86400000", isChosen: undefined, expected: ["86400000"] },
+  { key: deadline, inherited: unlimited, isChosen: undefined, expected: [] },
+  { key: deadline, inherited: unlimited, isChosen: true, expected: [unlimited] },
+  { key: "retention.ms", inherited: week, isChosen: undefined, expected: [] },
+  { key: "retention.ms", inherited: week, isChosen: false, expected: [] },
+  { key: "retention.ms", inherited: week, isChosen: true, expected: [week] },
+  { key: "retention.ms", inherited: week, isChosen: true, target: "cluster", expected: [] },
+  // A tiered topic is created with its inherited settings.
+  { key: "retention.ms", inherited: week, isChosen: false, target: "topic", expected: [null] },
+  { key: "retention.ms", inherited: week, isChosen: true, target: "topic", expected: [] },
 ])(
-  "a source's compaction deadline of $inherited sets $expected",
-  async ({ inherited, expected }) => {
+  "an inherited $key of $inherited, chosen: $isChosen, on $target, sets $expected",
+  async ({ key, inherited, isChosen, target = "default", expected }) => {
     const f = await fixtureWith("a");
-    const key = "max.compaction.lag.ms";
-    Object.assign(f.backup.topics[0]!.inheritedConfigs, { [key]: inherited });
+    const topic = f.backup.topics[0]!;
+    Object.assign(topic.inheritedConfigs, { [key]: inherited });
+    if (isChosen !== undefined) topic.chosenKeys = isChosen ? [key] : [];
     const { admin } = f.target;
     const describeConfigs = admin.describeConfigs.bind(admin);
+    const entry = { key, value: week, source: target, overriddenValue: week };
     vi.spyOn(admin, "describeConfigs").mockImplementation(async (resources) =>
-      (await describeConfigs(resources)).map(({ entries }) => ({
-        entries: [...entries, { key, value: "604800000", source: "default" }],
-      })),
+      (await describeConfigs(resources)).map(({ entries }) => ({ entries: [...entries, entry] })),
     );
     const altered = vi.spyOn(admin, "alterConfigs");
     await f.restore();

@@ -65,8 +65,11 @@ export function exportTopic(
   const first = topic.partitions.get(0);
   const replicationFactor = first === undefined ? 1 : targetReplicas(first).length;
   const inheritedConfigs = Object.fromEntries(inherited);
+  const chosenKeys = inherited
+    .map(([key]) => key)
+    .filter((key) => view.isTopicSettingChosen(name, key, image));
   const mark = isFactorAutomatic(topic) && { isFactorAutomatic: true };
-  return { name, topicId, replicationFactor, ...mark, configs, inheritedConfigs };
+  return { name, topicId, replicationFactor, ...mark, configs, inheritedConfigs, chosenKeys };
 }
 
 /** A number cannot hold the largest long, which is the default of the unlimited settings. */

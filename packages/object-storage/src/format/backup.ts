@@ -33,6 +33,8 @@ const topicSchema = v.object({
   configs: settings,
   /** The inherited settings that decide which records the topic keeps. */
   inheritedConfigs: settings,
+  /** The keys of `inheritedConfigs` that an operator had set. Older backups do not say. */
+  chosenKeys: v.optional(v.array(text)),
   partitions: v.array(backupPartitionSchema),
 });
 

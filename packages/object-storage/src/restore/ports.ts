@@ -45,6 +45,8 @@ export interface ConfigEntry {
   readonly key: string;
   readonly value: string | null;
   readonly source: string;
+  /** If the topic sets the value itself, the one that would apply otherwise. */
+  readonly overriddenValue?: string;
 }
 
 type List<T> = Promise<readonly Readonly<T>[]>;

@@ -9,14 +9,14 @@ import {
   scheduledRecordsTopic,
 } from "@sordini/model";
 import { schemasTopic } from "@sordini/model/schemas";
-import type { BackupPartition } from "../format/backup.ts";
+import type { BackupPartition, BackupTopic } from "../format/backup.ts";
 import { restoreAccess, restoreConfigs } from "./cluster-state.ts";
 import { eachBySize } from "./concurrency.ts";
 import { copyRecords } from "./copy-records.ts";
 import { whilePinned } from "./pin.ts";
 import { restoreJobs } from "./jobs.ts";
 import type { PlannedTopic, RestorePlan } from "./plan.ts";
-import { hasCode, type RestorePorts, type SourcePorts } from "./ports.ts";
+import { type ConfigEntry, hasCode, type RestorePorts, type SourcePorts } from "./ports.ts";
 import { type CreatedTopic, restoreGroup, rewindSubscribers } from "./positions.ts";
 import { Problems } from "./problems.ts";
 import {
@@ -210,14 +210,27 @@ async function create(
   const resource = { type: "topic", name: definition.name } as const;
   const [described] = await admin.describeConfigs([resource]);
   const changes = (described?.entries ?? []).flatMap((entry) => {
-    const value = source.inheritedConfigs[entry.key];
-    const isKept = value === undefined || value === entry.value || entry.source === "topic";
-    // A source without a deadline for compaction must not take away the target's.
-    if (entry.key === "max.compaction.lag.ms" && value === "9223372036854775807") return [];
-    return isKept ? [] : [{ resource, key: entry.key, value }];
+    const value = valueToSet(source, entry);
+    return value === undefined ? [] : [{ resource, key: entry.key, value }];
   });
   if (changes.length > 0) await admin.alterConfigs(changes);
   return created?.topicId as TopicId;
+}
+
+/** Returns the value for a setting that the source inherited, null to reset it, or undefined. */
+function valueToSet(source: BackupTopic, entry: ConfigEntry): string | null | undefined {
+  const value = source.inheritedConfigs[entry.key];
+  const isChosen = source.chosenKeys?.includes(entry.key) === true;
+  if (entry.source === "topic") {
+    // A tiered topic is created with its inherited values, which must not become choices.
+    const repeatsDefault = entry.value === value && entry.overriddenValue === value;
+    return repeatsDefault && !isChosen ? null : undefined;
+  }
+  // A choice differs from a default of the same value: a default retention keeps records longer.
+  if (isChosen) return value === entry.value && entry.source !== "default" ? undefined : value;
+  // An unlimited default, which older releases had, must not take away the target's deadline.
+  const isNoDeadline = entry.key === "max.compaction.lag.ms" && value === "9223372036854775807";
+  return isNoDeadline || value === entry.value ? undefined : value;
 }
 
 function sizeOf({ source }: CreatedTopic): number {
