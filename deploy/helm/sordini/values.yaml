@@ -115,6 +115,7 @@ acls:
 
 provisioning:
   # Topics to create after each installation or upgrade. Existing topics are not changed.
+  # The hook fails if one has another cleanup.policy, or a default that keeps less than its `config`.
   #   - name: orders
   #     partitions: 6
   #     config: { cleanup.policy: compact }

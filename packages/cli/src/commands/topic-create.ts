@@ -41,7 +41,11 @@ export function topicCreate(context: Context): Command {
       "Set a topic setting, such as retention.ms=7d; repeatable",
       collected(setting),
     )
-    .option("--if-not-exists", "Skip an existing topic, unless --config has another cleanup.policy")
+    .option(
+      "--if-not-exists",
+      "Skip an existing topic, unless it has another cleanup.policy, or a default that keeps or " +
+        "promises less than --config",
+    )
     .option("--dry-run", "Validate the request without creating anything")
     .action(async (names: readonly string[], options: Options, command: Command) => {
       const {

@@ -5,7 +5,7 @@ import { withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { commitOffsets, fetchOffsets } from "../cluster/offset-requests.ts";
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
-import { isUnknownTopic, SordiniError } from "../errors.ts";
+import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
 import { groupOffsetsPerRequestMax } from "../limits.ts";
 import { checkArray } from "../options/options.ts";
 import type { GroupOffset } from "../types/group-admin.ts";
@@ -21,6 +21,7 @@ import {
   type TopicEntry,
   toTopicPartition,
 } from "../cluster/topic-partitions.ts";
+import { fetchTopics } from "./topics.ts";
 import type { Address } from "../runtime/address.ts";
 
 /** Returns all stored offsets, including the -2 and -1 that kafkajs commits for a reset. */
@@ -98,6 +99,9 @@ export async function deleteGroupOffsets(
     (each) => topics.has(each.topic) || topicPartitions.has(partitionName(each)),
   );
   const changes = named.map(toTopicPartition);
+  // The stored offsets leave out the topics that the caller may not describe.
+  const all = new Set([...topics, ...Array.from(topicPartitions.values(), ({ topic }) => topic)]);
+  await checkVisible(context, [...all.difference(new Set(stored.map(({ topic }) => topic)))]);
   const send = async (chunk: TopicPartition[], address: Address, timeoutMs: number) => {
     const body = { groupId, topics: groupByTopic(chunk, () => ({})) };
     const response = await context.brokers.connections.request(address, {
@@ -118,6 +122,15 @@ export async function deleteGroupOffsets(
   if (sources.length > 0) return changeOffsets(context, { groupId, changes }, send);
   await withCoordinator(context, { groupId }, (address, timeoutMs) => send([], address, timeoutMs));
   return [];
+}
+
+/** Rejects if the caller may not describe one of the topics. A missing topic has no offsets. */
+async function checkVisible(context: LeadersContext, names: readonly string[]): Promise<void> {
+  if (names.length === 0) return;
+  for (const { name: topic, errorCode: code, errorMessage } of await fetchTopics(context, names)) {
+    if (errorName(code) === "TOPIC_AUTHORIZATION_FAILED")
+      throw errorOf(code, errorMessage, { topic });
+  }
 }
 
 export type NewOffset = TopicPartition & { readonly offset: number; readonly metadata?: string };

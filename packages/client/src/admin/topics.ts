@@ -13,8 +13,8 @@ import type {
   TopicListing,
 } from "../types/topic-admin.ts";
 import type { ChangeOptions, CreateTopicsOptions } from "../types/change-options.ts";
-import { findPolicyConflicts } from "./cleanup-policy.ts";
 import { fetchMetadata, type TopicMetadata } from "./cluster-metadata.ts";
+import { checkExistingTopics } from "./existing-topics.ts";
 import {
   type ItemResponse,
   matchOutcomes,
@@ -66,7 +66,7 @@ export async function createTopics(
   if (!validateOnly) await waitForLeaders(context, [...created, ...skipped]);
   const skippedNames = new Set(skipped.map(nameOf));
   const existing = newTopics.filter(({ name }) => skippedNames.has(name));
-  const conflicts = await findPolicyConflicts(context, existing);
+  const conflicts = await checkExistingTopics(context, existing);
   return valuesOf([...created, ...conflicts], (topic) => {
     // Kafka omits the numbers if the caller may not describe the topic's configs.
     const known = topic.numPartitions < 0 ? context.metadata.topic(topic.name) : undefined;

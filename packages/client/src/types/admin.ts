@@ -248,8 +248,9 @@ export interface Admin
   ): Promise<ResetOffset[]>;
   /**
    * Deletes committed offsets, and returns the partitions that had one. Rejects with
-   * `GROUP_SUBSCRIBED_TO_TOPIC` while a member subscribes to the topic (KIP-496). With no topics,
-   * it only checks that the group exists and that the client has the Delete permission on it.
+   * `GROUP_SUBSCRIBED_TO_TOPIC` while a member subscribes to the topic (KIP-496), and with
+   * `TOPIC_AUTHORIZATION_FAILED` if the client may not read a topic. With no topics, it only checks
+   * that the group exists and that the client has the Delete permission on it.
    */
   deleteGroupOffsets(
     group: string,

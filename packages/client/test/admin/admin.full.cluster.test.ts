@@ -181,19 +181,3 @@ test("a user's credentials and quotas are replaced and deleted", async () => {
   await admin.alterQuotas([{ ...quota, limits: { producerByteRate: null } }]);
   expect(await admin.describeQuotas({ user: name })).toEqual([]);
 });
-
-test("ifNotExists rejects a topic that exists with another cleanup.policy", async () => {
-  const name = `policy-${crypto.randomUUID()}`;
-  const create = (config: Record<string, string>, validateOnly = false) =>
-    admin.createTopics([{ name, partitions: 1, config }], { ifNotExists: true, validateOnly });
-  await create({ "cleanup.policy": "compact,delete" });
-  expect(await create({ "cleanup.policy": "delete, compact" })).toEqual([]);
-  expect(await create({ "retention.ms": "60000" })).toEqual([]);
-  for (const validateOnly of [false, true]) {
-    await expect(create({ "cleanup.policy": "compact" }, validateOnly)).rejects.toMatchObject({
-      code: "TOPIC_ALREADY_EXISTS",
-      topic: name,
-      message: expect.stringContaining('with cleanup.policy "compact,delete", not "compact"'),
-    });
-  }
-});

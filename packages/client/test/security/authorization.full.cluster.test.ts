@@ -1,5 +1,5 @@
 import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { Client, type NewAcl, type SordiniError } from "../../src/index.ts";
 import { clientFor, collect, eventually, failureOf } from "./support.ts";
 import { waitLogger } from "../fake/wait-logger.ts";
@@ -44,7 +44,7 @@ async function newUser() {
     const acl = { principal, operation, resourceType, ...resource, permission: "deny" } as const;
     return superUser.admin().createAcls([acl]);
   };
-  return { name, client, deny };
+  return { name, client, clientOptions, principal, deny };
 }
 
 test("autoCreateTopics requires the permission to create the topic", async () => {
@@ -153,11 +153,32 @@ test.each<[Denial, (admin: ReturnType<Client["admin"]>, name: string) => Promise
   expectDenied(await failureOf(call(client.admin(), name)), denial);
 });
 
-test("ifNotExists needs no permission to read the configs of an existing topic", async () => {
-  const { name, client, deny } = await newUser();
+test("ifNotExists warns if it may not read the configs of an existing topic", async () => {
+  const { name, clientOptions, deny } = await newUser();
   await deny(["describeConfigs", "topic"]);
+  const logger = { debug() {}, info() {}, warn: vi.fn() };
+  const admin = clientFor({ ...clientOptions, logger }).admin();
   const topic = { name, config: { "cleanup.policy": "compact" } };
-  expect(await client.admin().createTopics([topic], { ifNotExists: true })).toEqual([]);
+  expect(await admin.createTopics([topic], { ifNotExists: true })).toEqual([]);
+  expect(logger.warn).toHaveBeenCalledWith({ topic: name }, expect.stringMatching(/not compared/));
+});
+
+test("deleting a group's offsets in a hidden topic fails, and deletes nothing", async () => {
+  const { name, client, principal } = await newUser();
+  const admin = superUser.admin();
+  const hidden = `hidden-${name}`;
+  await admin.createTopics([{ name: hidden, partitions: 1 }]);
+  await admin.resetGroupOffsets(name, { to: "earliest", topics: [name, hidden] });
+  const before = await admin.listGroupOffsets(name);
+  const acl = { principal, resourceType: "group", resourceName: name } as const;
+  await admin.createAcls([{ ...acl, operation: "delete" }]);
+  for (const source of [hidden, { topic: hidden, partition: 0 }]) {
+    await expect(client.admin().deleteGroupOffsets(name, [name, source])).rejects.toMatchObject({
+      code: codes.topic,
+      topic: hidden,
+    });
+  }
+  expect(await admin.listGroupOffsets(name)).toEqual(before);
 });
 
 test("a producer that may write to no topic is denied a producer id", async () => {

@@ -13,7 +13,7 @@ export async function createTopic(admin: Admin, options: TopicsOptions): Promise
     const created = await admin.createTopics([newTopicOf(options)], { ifNotExists });
     return created.map(({ name }) => `Created topic ${name}.`);
   } catch (error) {
-    // Kafka's tool succeeds even if the topic has another cleanup.policy, and scripts rely on that.
+    // Kafka's tool succeeds even if the topic has other settings, and scripts rely on that.
     const exists = error instanceof SordiniError && error.code === "TOPIC_ALREADY_EXISTS";
     if (ifNotExists && exists) return [`WARNING: ${error.message}`];
     throw error;
