@@ -9,7 +9,7 @@ import { asMirrorError, MirrorError, refuseIfAny } from "./errors.ts";
 import { copyGroups } from "./groups.ts";
 import type { Operator } from "./operator.ts";
 import { type Clusters, codeOf, type Offsets, SideError } from "./side.ts";
-import { describeTopics, problemsOf, survey, surveySome } from "./survey.ts";
+import { describeTopics, type Pair, problemsOf, survey, surveySome, type Topic } from "./survey.ts";
 import { createMirror, updateMirror } from "./topics.ts";
 
 export interface RunOptions {
@@ -126,14 +126,19 @@ class RunningMirror {
     const before = await survey(clusters, topics);
     const creation = { clusterId: before.clusterId, sinceMs };
     const errors = new Map<string, MirrorError>();
-    await eachInParallel([...before.missing, ...before.mirrors], (each) =>
+    const sync = (each: Topic | Pair) =>
       ("copy" in each
         ? updateMirror(clusters, each)
         : createMirror(clusters, each, creation)
-      ).catch((error: unknown) => errors.set(each.name, asMirrorError(error))),
-    );
+      ).catch((error: unknown) => errors.set(each.name, asMirrorError(error)));
+    await eachInParallel([...before.missing, ...before.mirrors], sync);
     const found = before.missing.length === 0 ? before : await survey(clusters, topics);
     const { mirrors, promoted, missing, stopped } = found;
+    const createdNames = new Set(before.missing.map(({ name }) => name));
+    await eachInParallel(
+      mirrors.filter(({ name }) => createdNames.has(name)),
+      sync,
+    );
     const failed = Array.from(errors, ([name, { message }]) => ({ name, problem: message }));
     const problems = problemsOf([...stopped, ...failed]);
     const mayRecover = [...errors.values()].some(

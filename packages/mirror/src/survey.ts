@@ -1,7 +1,7 @@
 // Every command starts by pairing the topics of both clusters. The marks are the only state.
 
 import { SordiniError, type TopicListing, type TopicPartition } from "@sordini/client";
-import type { PartitionWithId } from "@sordini/client/internal";
+import type { PartitionWithId, TopicSetting } from "@sordini/client/internal";
 import {
   type MirrorMark,
   parseMirrorMark,
@@ -54,6 +54,8 @@ export class DivergedError extends MirrorError {
 export interface Topic extends TopicListing {
   /** The effective values. It is empty if `problem` says why they could not be read. */
   readonly settings: Readonly<Record<string, string>>;
+  /** Where each of the `settings` comes from. */
+  readonly origins: Readonly<Record<string, TopicSetting>>;
   readonly problem: string | null;
   readonly mark: MirrorMark | null;
   readonly isMirror: boolean;
@@ -193,17 +195,18 @@ export async function describeTopics(side: Side, isWanted: (name: string) => boo
     const result = described.get(listing.name) ?? {};
     const hasFailed = result instanceof SordiniError;
     const problem = hasFailed ? side.explain(result).message : null;
-    const settings = hasFailed ? {} : translate(result);
+    const origins = hasFailed ? {} : result;
+    const settings = translate(origins);
     const mark = parseMirrorMark(settings[restoreSourceKey]);
     const isMirror = mark !== null && settings[restorePendingKey] === "true";
-    topics.set(listing.name, { ...listing, settings, problem, mark, isMirror });
+    topics.set(listing.name, { ...listing, settings, origins, problem, mark, isMirror });
   }
   return topics;
 }
 
-function translate(settings: Topic["settings"]): Topic["settings"] {
+function translate(origins: Topic["origins"]): Topic["settings"] {
   return Object.fromEntries(
-    Object.entries(settings).map(([key, value]) => [
+    Object.entries(origins).map(([key, { value }]) => [
       key,
       translations.get(`${key}=${value}`) ?? value,
     ]),

@@ -2,7 +2,7 @@
 
 import { sendAcceptedSettings } from "@sordini/base";
 import { formatMirrorMark, restorePendingKey, restoreSourceKey } from "@sordini/model";
-import { type Clusters, codeOf, offsetIn, type Side } from "./side.ts";
+import { type Clusters, codeOf, offsetIn } from "./side.ts";
 import { hasAppEntries } from "./streams.ts";
 import {
   copiedKeys,
@@ -14,6 +14,7 @@ import {
 } from "./survey.ts";
 
 const deadlineKey = "max.compaction.lag.ms";
+const minimumKey = "min.insync.replicas";
 
 interface Creation {
   readonly clusterId: string;
@@ -29,11 +30,8 @@ export async function createMirror(
 ): Promise<void> {
   const { name, topicId, partitions, settings } = original;
   const starts = sinceMs === undefined ? undefined : await startsOf(clusters, original, sinceMs);
+  // Our defaults are known only once the topic exists. `updateMirror` then resets what equals them.
   const wanted = Object.fromEntries(copiedSettingsOf(original));
-  // A copied default would be a choice, which waits for no group. Nothing expires in a mirror, and
-  // `updateMirror` sets the key before the promotion if the target's default differs.
-  const origin = await originOf(clusters.source, name, "retention.ms");
-  if (origin === "default") delete wanted["retention.ms"];
   wanted[restorePendingKey] = "true";
   wanted[restoreSourceKey] = formatMirrorMark({ clusterId, topicId, starts });
   await clusters.target.call(async ({ admin }) => {
@@ -54,21 +52,14 @@ export async function createMirror(
     const replicationFactor = Math.max(byDefault.replicationFactor, fitting);
     // With fewer replicas than on the source, the topic must still survive the loss of one.
     const hasFewer = replicationFactor < original.replicationFactor;
-    const minIsr = Number(settings["min.insync.replicas"]);
+    const minIsr = Number(settings[minimumKey]);
     const fittingIsr = hasFewer ? Math.min(minIsr, replicationFactor - 1) : minIsr;
-    if (fittingIsr > 1) config["min.insync.replicas"] = String(fittingIsr);
+    if (fittingIsr > 1) config[minimumKey] = String(fittingIsr);
     // The default is not passed on as a number, which would end an automatic factor.
     const isAboveDefault = replicationFactor > byDefault.replicationFactor;
     const topic = { name, partitions, config, ...(isAboveDefault && { replicationFactor }) };
     await admin.createTopics([topic], { ifNotExists: true });
   });
-}
-
-/** Returns the level from which a topic gets the value of a setting. */
-async function originOf(side: Side, name: string, key: string) {
-  const resource = { type: "topic", name } as const;
-  const [described] = await side.call(({ admin }) => admin.describeConfigs([resource]));
-  return described?.entries.find((entry) => entry.key === key)?.source;
 }
 
 /** Returns undefined if the whole topic is copied, as it must be if its old records are state. */
@@ -84,7 +75,7 @@ async function startsOf({ source }: Clusters, original: Topic, timestampMs: numb
   return skips ? starts : undefined;
 }
 
-/** Adds the partitions and applies the settings that the source's topic has gained. */
+/** Adds the partitions that the source's topic has gained, and follows its settings. */
 export async function updateMirror(clusters: Clusters, pair: Pair): Promise<void> {
   const { target, refusedSettings } = clusters;
   const { name, original, copy } = pair;
@@ -97,11 +88,16 @@ export async function updateMirror(clusters: Clusters, pair: Pair): Promise<void
       });
   }
   const resource = { type: "topic", name } as const;
-  const changed = copiedSettingsOf(original).filter(
-    ([key, value]) =>
-      !isSameValue(copy.settings[key], value) && !refusedSettings.has(`${name} ${key}=${value}`),
+  const needed = copiedKeys.map((key) => [key, valueToSet(pair, key)] as const);
+  const changed = needed.flatMap(([key, value]) =>
+    typeof value !== "string" || refusedSettings.has(`${name} ${key}=${value}`)
+      ? []
+      : [[key, value] as const],
   );
-  const resets = (await hasStaleDeadline(target, pair)) ? [[deadlineKey, null] as const] : [];
+  const resets = needed.flatMap(([key, value]) => (value === null ? [[key, null] as const] : []));
+  // The minimum must fit the copy's replicas, so only the creation sets it.
+  const isMinimumCopied = copy.settings[minimumKey] === original.settings[minimumKey];
+  if (isMinimumCopied && valueToSet(pair, minimumKey) === null) resets.push([minimumKey, null]);
   await target.call(({ admin }) =>
     sendAcceptedSettings(Object.fromEntries(changed), {
       requiredKeys: retentionKeys,
@@ -123,10 +119,22 @@ function warnOfRefusal({ warn, refusedSettings }: Clusters, name: string) {
   };
 }
 
-/** A topic's settings omit a default deadline, so a reset on the source leaves no value to copy. */
-async function hasStaleDeadline(target: Side, { name, original, copy }: Pair): Promise<boolean> {
-  if (deadlineKey in original.settings || !(deadlineKey in copy.settings)) return false;
-  return (await originOf(target, name, deadlineKey)) === "topic";
+/**
+ * Returns the value that the copy must set, null if it must reset its own, or undefined. A copy
+ * sets what the source's topic sets, and a default of the source only if ours differs. Tools that
+ * manage topics would otherwise find settings that their files do not have.
+ */
+function valueToSet({ original, copy }: Pair, key: string): string | null | undefined {
+  const [value, theirs, ours] = [original.settings[key], original.origins[key], copy.origins[key]];
+  const isOwn = ours?.source === "topic";
+  // A topic's settings omit a default deadline, so a reset on the source leaves no value to copy.
+  if (value === undefined) return isOwn && key === deadlineKey ? null : undefined;
+  const isChoice =
+    theirs?.source === "topic" || (key === "retention.ms" && theirs?.source !== "default");
+  if (!isChoice && isOwn && isSameValue(ours.overriddenValue, value)) return null;
+  // A default retention keeps records longer than a chosen one of the same value.
+  const lacksChoice = theirs?.source === "topic" ? !isOwn : isChoice && ours?.source === "default";
+  return lacksChoice || !isSameValue(copy.settings[key], value) ? value : undefined;
 }
 
 function copiedSettingsOf({ settings }: Topic): [string, string][] {
@@ -134,6 +142,6 @@ function copiedSettingsOf({ settings }: Topic): [string, string][] {
 }
 
 /** Java prints some numbers differently, such as `1.0E-4`. */
-function isSameValue(ours: string | undefined, theirs: string): boolean {
-  return ours === theirs || Number(ours) === Number(theirs);
+function isSameValue(ours: string | null | undefined, theirs: string): boolean {
+  return ours === theirs || (Boolean(ours) && theirs !== "" && Number(ours) === Number(theirs));
 }

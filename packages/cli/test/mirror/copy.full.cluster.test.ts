@@ -59,7 +59,7 @@ describe.concurrent("sordini mirror run", () => {
     await Promise.all(["grow-a", "grow-b"].map(isCopied));
     await until(async () => {
       const settings = await target.calls.describeSettings(["grow-a"], ["max.message.bytes"]);
-      expect(settings.get("grow-a")).toEqual({ "max.message.bytes": "9000000" });
+      expect(settings.get("grow-a")).toMatchObject({ "max.message.bytes": { value: "9000000" } });
     });
     await running.prints(/ read, .*\/s, lag \d+/);
     expect(await mirror("verify grow-.*")).toMatch("grow-a same 2 0");

@@ -1,6 +1,12 @@
 import { expect, test } from "vitest";
 import { commandsOf, startSide } from "./support.ts";
 
+async function ownSettingsOf({ admin }: Awaited<ReturnType<typeof startSide>>, name: string) {
+  const [described] = await admin.describeConfigs([{ type: "topic", name }]);
+  const own = described?.entries.filter(({ source }) => source === "topic") ?? [];
+  return Object.fromEntries(own.map(({ key, value }) => [key, value]));
+}
+
 test("a topic and its group move in at the same offsets, and go back exactly once", async () => {
   await using source = await startSide();
   await using target = await startSide();
@@ -11,8 +17,7 @@ test("a topic and its group move in at the same offsets, and go back exactly onc
   const deadline = "max.compaction.lag.ms";
   await source.set("orders", deadline, "9223372036854775807");
   await copy("orders");
-  const settings = await target.calls.describeSettings(["orders"], [deadline]);
-  expect(settings.get("orders")).toEqual({ [deadline]: "9223372036854775807" });
+  expect(await ownSettingsOf(target, "orders")).toEqual({ [deadline]: "9223372036854775807" });
   await source.send("orders", ["c"]);
   await source.commit("billing", "orders", 3);
 
@@ -35,37 +40,37 @@ test("a topic and its group move in at the same offsets, and go back exactly onc
   await mirror("verify orders");
 });
 
-test("a mirror has a retention of its own only if the source has chosen one", async () => {
-  await using source = await startSide();
-  await using target = await startSide();
-  const { copy } = commandsOf(source, target);
-  const retentionOf = async (name: string) => {
-    const [described] = await target.admin.describeConfigs([{ type: "topic", name }]);
-    return described?.entries.find(({ key }) => key === "retention.ms");
-  };
-  await source.create("orders", ["a"]);
-  await source.create("visits", ["a"]);
-  await source.set("visits", "retention.ms", "604800000");
-  await copy("orders");
-  await copy("visits");
-  expect(await retentionOf("orders")).toMatchObject({ source: "default" });
-  expect(await retentionOf("visits")).toMatchObject({ source: "topic", value: "604800000" });
-});
-
-test("a mirror drops a compaction deadline that the source has reset", async () => {
-  await using source = await startSide();
+test("a mirror sets what its source sets, and a default only if ours differs", async () => {
+  await using source = await startSide({ settings: { "message.max.bytes": "2000000" } });
   await using target = await startSide();
   const { mirror, copy } = commandsOf(source, target);
-  const key = "max.compaction.lag.ms";
+  const differing = { "max.message.bytes": "2000000" };
+  const week = { "retention.ms": "604800000" };
+  const own = { ...week, "max.compaction.lag.ms": "3600000", "delete.retention.ms": "5" };
   await source.create("orders", ["a"]);
-  await source.set("orders", key, "3600000");
+  await source.create("visits", ["a"], own);
   await copy("orders");
-  const resource = { type: "topic", name: "orders" } as const;
-  await source.admin.alterConfigs([
-    { resource, key, value: null },
-    { resource, key: "min.compaction.lag.ms", value: "86400000" },
-  ]);
-  await mirror("promote orders");
-  const [described] = await target.admin.describeConfigs([resource]);
-  expect(described?.entries.find((entry) => entry.key === key)?.source).toBe("default");
+  await copy("visits");
+  expect(await ownSettingsOf(target, "orders")).toEqual(differing);
+  expect(await ownSettingsOf(target, "visits")).toEqual({ ...differing, ...own });
+
+  // Naming the default value is a choice, and a reset withdraws one.
+  await source.set("orders", "retention.ms", week["retention.ms"]);
+  const resource = { type: "topic", name: "visits" } as const;
+  await source.admin.alterConfigs(Object.keys(own).map((key) => ({ resource, key, value: null })));
+  await source.set("visits", "min.compaction.lag.ms", "86400000");
+  await mirror("promote orders|visits");
+  expect(await ownSettingsOf(target, "orders")).toEqual({ ...differing, ...week });
+  expect(await ownSettingsOf(target, "visits")).toEqual({
+    ...differing,
+    "min.compaction.lag.ms": "86400000",
+  });
+});
+
+test("a retention of seven days in the source's files stays a choice", async () => {
+  await using source = await startSide({ settings: { "log.retention.hours": "168" } });
+  await using target = await startSide();
+  await source.create("orders", ["a"]);
+  await commandsOf(source, target).copy("orders");
+  expect(await ownSettingsOf(target, "orders")).toEqual({ "retention.ms": "604800000" });
 });

@@ -27,7 +27,9 @@ function reporting(values: Readonly<Record<string, string>>): Interceptor {
 }
 
 async function settingsOfCopy(name: string, keys: readonly string[]) {
-  return (await target.calls.describeSettings([name], keys)).get(name);
+  const [described] = await target.admin.describeConfigs([{ type: "topic", name }]);
+  const entries = described?.entries.filter(({ key }) => keys.includes(key)) ?? [];
+  return Object.fromEntries(entries.map(({ key, value }) => [key, value]));
 }
 
 test("Redpanda's values are translated, and a refused one is left out with a warning", async () => {
@@ -61,8 +63,8 @@ test("Redpanda's values are translated, and a refused one is left out with a war
   await expect
     .poll(() => settingsOfCopy("panda", ["max.message.bytes"]), { timeout: 20_000 })
     .toEqual({ "max.message.bytes": "3000" });
-  // The polls have not sent the refused value again.
-  expect(changes).toBe(1);
+  // The other change has reset the copied defaults. No poll has sent the refused value again.
+  expect(changes).toBe(2);
 });
 
 test("a topic is not copied if its retention is refused", async () => {

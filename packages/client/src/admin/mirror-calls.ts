@@ -1,7 +1,12 @@
 // The requests of `sordini mirror` that `Admin` has no method for (docs/design/mirroring.md).
 
 import { chunkBytesMax, MalformedError } from "@sordini/base";
-import { configResourceCodes, configSourceCodes, type RestoredRecords } from "@sordini/model";
+import {
+  configResourceCodes,
+  configSourceCodes,
+  nameOfCode,
+  type RestoredRecords,
+} from "@sordini/model";
 import { type BatchHeader, iterateBatches } from "@sordini/records";
 import { apis } from "@sordini/wire";
 import { AbortedBatchFilter } from "../cluster/aborted-batches.ts";
@@ -28,6 +33,14 @@ import { alterStartOffsets, readShareGroup } from "./queues/share-groups.ts";
 import { fetchOnce, nothingReceived, type Received, unreadableError } from "./read-batches.ts";
 import { read } from "./requests.ts";
 import { sendRestored } from "./restore-target.ts";
+
+/** The effective value of a topic's setting, and the level that it comes from. */
+export interface TopicSetting {
+  readonly value: string;
+  readonly source: keyof typeof configSourceCodes | "unknown";
+  /** If a topic on Sordini sets the value itself, the one that would apply otherwise. */
+  readonly overriddenValue: string | null;
+}
 
 /** Requests name the topic by this id, so they never reach a later topic with the same name. */
 export type PartitionWithId = TopicPartition & { readonly topicId: string };
@@ -225,7 +238,7 @@ async function describeSettings(
   context: LeadersContext,
   topics: readonly string[],
   configurationKeys: readonly string[],
-): Promise<Map<string, Record<string, string> | SordiniError>> {
+): Promise<Map<string, Record<string, TopicSetting> | SordiniError>> {
   const results = await inChunks(topics, changesPerRequestMax, async (names) => {
     const resources = names.map((resourceName) => {
       return { resourceType: configResourceCodes.topic, resourceName, configurationKeys };
@@ -239,7 +252,12 @@ async function describeSettings(
       ({ name, configSource }) =>
         name !== "max.compaction.lag.ms" || configSource !== configSourceCodes.default,
     );
-    const values = Object.fromEntries(reported.map(({ name, value }) => [name, value ?? ""]));
+    const values = Object.fromEntries(
+      reported.map(({ name, value, configSource, overriddenValue }): [string, TopicSetting] => {
+        const source = nameOfCode(configSourceCodes, configSource) ?? "unknown";
+        return [name, { value: value ?? "", source, overriddenValue: overriddenValue ?? null }];
+      }),
+    );
     return [topic, errorCode === 0 ? values : errorOf(errorCode, errorMessage, { topic })] as const;
   });
   return new Map(entries);
