@@ -83,6 +83,16 @@ test("more partitions need --yes only while a group has unfinished records", asy
   expect(await run("topic alter receipts -p 2")).toEqual(quiet);
 });
 
+test("more partitions need no --yes if the records have no keys", async () => {
+  await run("topic create lines -p 1");
+  await using producer = client.producer();
+  await producer.send("lines", { value: "x" });
+  await client.admin().resetGroupOffsets("indexer", { to: "earliest", topics: ["lines"] });
+  expect(await run("topic alter lines -p 2")).toEqual(quiet);
+  await send("lines");
+  expect(await run("topic alter lines -p 3")).toEqual(saying(1, /"indexer" has unfinished/));
+});
+
 test("deleting a changelog needs --yes, unless only its name is that of one", async () => {
   for (const name of ["orders", "java-totals-changelog", "product-news-changelog"]) {
     await run(`topic create ${name}`);

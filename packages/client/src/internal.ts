@@ -20,3 +20,4 @@ export { countsByRecipient, findIdleGroups } from "./redrive/recipients.ts";
 export { onlyJob, parseJobHandle } from "./cluster/job-names.ts";
 export { deadJobOf } from "./redrive/dead-jobs.ts";
 export { unlessDenied } from "./errors.ts";
+export { checkSeesAllGroups, isTopicHidden } from "./admin/visibility.ts";

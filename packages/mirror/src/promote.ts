@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { eachInParallel, unreachable } from "@sordini/base";
 import { inBytes, inLongTime } from "@sordini/base/amounts";
 import { counted } from "@sordini/base/counted";
+import { checkSeesAllGroups } from "@sordini/client/internal";
 import { formatMirrorMark, restorePendingKey, restoreSourceKey } from "@sordini/model";
 import { reportGroup } from "./advice.ts";
 import { type GroupFinding, hasFinding } from "./assess.ts";
@@ -189,6 +190,13 @@ function describeWayBack(copy: Topic): string {
 async function printGroups(operator: Operator, clusters: Clusters, pairs: readonly Pair[]) {
   const { groups, warnings } = await checkGroups(clusters, pairs);
   const isRepeat = !pairs.some(({ copy }) => copy.isMirror);
+  const hidden = isRepeat
+    ? null
+    : await clusters.source.call(({ admin }) => checkSeesAllGroups(admin));
+  if (hidden !== null)
+    warnings.push(
+      `Other groups may read these topics on the source, and would not move. ${hidden}`,
+    );
   const reports = groups.map((each) => reportGroup(each, clusters.sourceOption));
   await operator.showGroups(reports);
   for (const { name, findings, advice } of reports) {
@@ -198,7 +206,7 @@ async function printGroups(operator: Operator, clusters: Clusters, pairs: readon
     else if (concerns.has("warn")) await operator.print([`Warning: ${warning}`]);
   }
   await operator.print([
-    `Found ${counted(groups.length, "group")}. The source's ACLs can hide others.`,
+    `Found ${counted(groups.length, "group")}.`,
     ...(isRepeat ? [] : ["The promotion copies the offsets of those that are behind."]),
     ...(groups.some((each) => hasFinding(each, "queue")) ? [queueNote] : []),
   ]);

@@ -2,6 +2,7 @@
 // neither the runtime nor LevelDB, and is not published.
 
 export { checkAddedPartitions } from "./admin/added-partitions.ts";
+export { findApp } from "./admin/app-groups.ts";
 export { checkDeletedTopics } from "./admin/deleted-topics.ts";
 export type { DescribedNode } from "./admin/description.ts";
 export * from "./admin/inspect.ts";

@@ -1,12 +1,13 @@
 import { cli } from "@sordini/base/commands";
 import type { Command } from "commander";
-import type { Admin, BrokerDescription, TopicPartition } from "@sordini/client";
+import type { Admin, BrokerDescription, TopicDescription, TopicPartition } from "@sordini/client";
 import { parseNodeId } from "../arguments/parsers.ts";
 import { adminCommand, requireSordini, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
+import { hiddenReplicasWarning } from "../partitions/hidden-replicas.ts";
 import { partitionName } from "../partitions/name.ts";
 
 /** A partition whose only in-sync or eligible replica is on the broker to unregister. */
@@ -32,11 +33,17 @@ export function clusterUnregister(context: Context): Command {
     .action(async (broker: number, options: { readonly yes?: boolean }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         const { brokers } = await admin.describeCluster();
-        const { partitions: replicaCount } = stoppedBroker(brokers, broker);
+        const stopped = stoppedBroker(brokers, broker);
+        const replicaCount = stopped.partitions;
         // Kafka's unclean election does not choose the most complete replica, as promised below.
         if (replicaCount > 0) await requireSordini(admin, "Unregistering a broker with replicas");
-        const atRisk = await findAtRisk(admin, broker, brokers);
-        if (replicaCount > 0) context.stderr.write(leftBehind(broker, replicaCount));
+        const names = (await admin.listTopics()).map(({ name }) => name);
+        const topics = await admin.describeTopics(names);
+        const atRisk = findAtRisk(topics, broker, brokers);
+        if (replicaCount > 0) {
+          const hidden = hiddenReplicasWarning([stopped], topics);
+          context.stderr.write(leftBehind(broker, replicaCount) + hidden);
+        }
         if (atRisk.length > 0) await write(context.stdout, description(broker, atRisk));
         if (replicaCount + atRisk.length > 0 && options.yes !== true) {
           await write(context.stdout, "\nNothing was changed. Run again with --yes to proceed.\n");
@@ -65,15 +72,13 @@ function leftBehind(broker: number, replicaCount: number): string {
   );
 }
 
-async function findAtRisk(
-  admin: Admin,
+function findAtRisk(
+  topics: readonly TopicDescription[],
   broker: number,
   brokers: readonly BrokerDescription[],
-): Promise<readonly AtRiskPartition[]> {
-  const topics = await admin.listTopics();
+): readonly AtRiskPartition[] {
   const isLive = (id: number) => brokers.some(({ nodeId, fenced }) => nodeId === id && !fenced);
-  const described = await admin.describeTopics(topics.map(({ name }) => name));
-  return described.flatMap(({ name, partitions }) =>
+  return topics.flatMap(({ name, partitions }) =>
     partitions
       .filter(({ isr, elr }) => [...isr, ...elr].join() === String(broker))
       .map(({ partition, replicas }) => {

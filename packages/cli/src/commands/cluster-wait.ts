@@ -5,6 +5,7 @@ import { wholeNumber } from "../arguments/parsers.ts";
 import { adminCommand, withClient } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
+import { hiddenReplicasWarning } from "../partitions/hidden-replicas.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
 import { isLongWait, pauseAfterPoll } from "../waiting/poll-pause.ts";
@@ -38,7 +39,8 @@ export function clusterWait(context: Context): Command {
         const admin = client.admin();
         let lastReported = "";
         for (let poll = 1; ; poll++) {
-          const { isReady, state } = await checkReadiness(admin, options);
+          const { isReady, state, warning } = await checkReadiness(admin, options);
+          if (warning) context.stderr.write(warning);
           if (isReady) return write(context.stdout, `${state}\n`);
           if (isLongWait(poll) && state !== lastReported) {
             context.stderr.write(`sordini: waiting: ${state}\n`);
@@ -62,7 +64,7 @@ function brokerCount(text: string): number {
 async function checkReadiness(
   admin: Admin,
   options: Options,
-): Promise<{ isReady: boolean; state: string }> {
+): Promise<{ isReady: boolean; state: string; warning?: string }> {
   const { brokers: wanted = 1, voters } = options;
   const notYet = (state: string) => ({ isReady: false, state });
   const { brokers, controllerId } = await admin.describeCluster();
@@ -92,7 +94,7 @@ async function checkReadiness(
   const [unserved] = await offlineReplicas(admin, topics);
   if (unserved !== undefined) return notYet(`${unserved} is offline; see that broker's log`);
   const state = `${counted(brokers.length, "broker")} active, all replicas in sync`;
-  return { isReady: true, state };
+  return { isReady: true, state, warning: hiddenReplicasWarning(brokers, topics) };
 }
 
 /** Returns null if a topic was deleted between listing and describing. */

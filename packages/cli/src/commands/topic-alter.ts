@@ -52,7 +52,7 @@ export function topicAlter(context: Context): Command {
       "Reset a setting to its default; repeatable",
       collected((key) => key),
     )
-    .option("--yes", "Add partitions even if that splits or reorders keys, or stops a Streams app")
+    .option("--yes", "Add partitions even if that may split or reorder keys, or stop a Streams app")
     .action(async (name: string, options: Options, command: Command) => {
       const { partitions, replicationFactor, dryRun = false, output } = options;
       const requestCount = [
@@ -85,7 +85,7 @@ export function topicAlter(context: Context): Command {
     });
 }
 
-/** Explains the harm that more partitions would do, and then requires `--yes`. */
+/** Explains the harm that more partitions would or might do, and then requires `--yes`. */
 async function confirmPartitions(
   { stderr }: Context,
   client: ClientApi,
@@ -96,7 +96,7 @@ async function confirmPartitions(
   const { risks, warnings } = await withStreamsTools((tools) =>
     tools.checkAddedPartitions(client, name, { cleanupPolicy }),
   );
-  const needsYes = risks.length > 0 && yes !== true && dryRun !== true;
+  const needsYes = risks.length + warnings.length > 0 && yes !== true && dryRun !== true;
   // A change that the cluster refuses anyway must not ask for a confirmation.
   if (needsYes) await alter(client.admin(), name, { ...options, dryRun: true });
   for (const sentence of [...risks, ...warnings]) stderr.write(`${printable(sentence)}\n`);

@@ -13,7 +13,7 @@ export function topicDelete(context: Context): Command {
     examples: ["sordini topic delete flights", "sordini topic delete old-1 old-2"],
   })
     .argument("<topics...>")
-    .option("--yes", "Delete even the changelog of a Streams app")
+    .option("--yes", "Delete even a topic that is, or may be, the changelog of a Streams app")
     .action(async (names: readonly string[], { yes }: { yes?: boolean }, command: Command) => {
       await withClient(context, { command }, async (client) => {
         const risks = await withStreamsTools((tools) => tools.checkDeletedTopics(client, names));

@@ -31,11 +31,8 @@ export async function appsOfTopics(
 }
 
 /** Returns the first of `groups` that belongs to a Streams app. */
-export async function findApp(
-  admin: Admin,
-  groups: readonly string[],
-): Promise<string | undefined> {
-  return appsAmong(await admin.listTopics()).find((app) => groups.includes(app));
+export function findApp(admin: Admin, groups: readonly string[]): Promise<string | undefined> {
+  return withStreamsTools((tools) => tools.findApp(admin, groups));
 }
 
 /** Throws UserError for a reset after which a Streams app would refuse to run. */

@@ -29,6 +29,7 @@ function run(commandLine: string, fields: Partial<GroupPartitionLag> = {}, lengt
   const admin: Partial<Admin> = {
     describeGroupLag: async () => [group],
     describeGroups: async () => [group],
+    listGroupOffsets: async () => [],
     listTopics: async () => [],
     resetGroupOffsets: async () =>
       positions.map((each) => ({

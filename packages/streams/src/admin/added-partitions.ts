@@ -1,15 +1,17 @@
 import { abortable } from "@sordini/base";
-import { type ClientApi, SordiniError } from "@sordini/client";
-import { appsAmong } from "@sordini/model/internal-topics";
+import { type Admin, type ClientApi, SordiniError } from "@sordini/client";
+import { checkSeesAllGroups } from "@sordini/client/internal";
+import { appsAmong, statusTopicOf } from "@sordini/model/internal-topics";
 import { listed } from "../errors.ts";
 import { reachable } from "../reachable.ts";
+import { isHiddenApp } from "./app-groups.ts";
 import type { AppDescription } from "./description.ts";
-import { checkCompactedKeys, checkUnfinishedKeys } from "./moved-keys.ts";
+import { checkCompactedKeys, checkUnfinishedKeys, hasNoKeys } from "./moved-keys.ts";
 import { inspectDescription } from "./status-topic.ts";
 
-/** What more partitions in a topic would do, in messages for the user. */
+/** What more partitions in a topic would do. Each of these messages needs a confirmation. */
 export interface AddedPartitionsReport {
-  /** The harms that need a confirmation: split keys, reordered records and apps that would stop. */
+  /** The known harms: split keys, reordered records and apps that would stop. */
   readonly risks: readonly string[];
   /** What could not be checked. */
   readonly warnings: readonly string[];
@@ -18,7 +20,7 @@ export interface AddedPartitionsReport {
 const timeoutMs = 10_000;
 
 /**
- * Checks the topic, its groups, and the apps, running or stopped, that the client may describe.
+ * Checks the topic, its groups, and the apps, running or stopped. What ACLs hide counts as unknown.
  * `cleanupPolicy` is the topic's new policy, if the same change sets one.
  */
 export async function checkAddedPartitions(
@@ -48,15 +50,48 @@ export async function checkAddedPartitions(
     const reason = description && reasonToStop(description, topic);
     if (reason) risks.push(`Streams app "${app}" would stop, because ${reason}`);
   };
-  const [compacted, unfinished] = await Promise.all([
+  const apps = appsAmong(listing);
+  const [compacted, readers] = await Promise.all([
     attempt("a compacted key would be split", checkCompactedKeys(admin, { topic, cleanupPolicy })),
-    attempt("a group has unfinished records", checkUnfinishedKeys(admin, topic)),
-    ...appsAmong(listing).map(checkApp),
+    attempt("a group has unfinished records", checkReaders(admin, { topic, apps })),
+    ...apps.map(checkApp),
   ]);
-  return {
-    risks: [...risks.sort(), compacted ?? [], unfinished?.risk ?? []].flat(),
-    warnings: [...warnings.sort(), ...(unfinished?.warnings ?? [])],
-  };
+  const certain = [...risks.sort(), compacted ?? []].flat();
+  const unknown = [...warnings.sort(), ...(readers?.unknown ?? [])];
+  const report = { risks: [certain, readers?.unfinished ?? []].flat(), warnings: unknown };
+  if (unknown.length === 0 && !readers?.unfinished) return report;
+  // If the records cannot be read, they may have keys, and the report stands.
+  const isKeyless = await attempt("the records have keys", hasNoKeys(client, topic, signal));
+  return isKeyless === true ? { risks: certain, warnings: [] } : report;
+}
+
+/** Checks the groups that read the topic. `apps` are the apps that the client can see. */
+async function checkReaders(
+  admin: Admin,
+  { topic, apps }: { readonly topic: string; readonly apps: readonly string[] },
+): Promise<{ readonly unfinished: string | null; readonly unknown: readonly string[] }> {
+  const [{ groups, warnings }, hidden] = await Promise.all([
+    admin.summarizeGroups({ topic }),
+    checkSeesAllGroups(admin),
+  ]);
+  const unfinished = await checkUnfinishedKeys(admin, { topic, groups });
+  const unknown = [...warnings];
+  if (hidden !== null) {
+    unknown.push(
+      `Cannot tell whether other groups or Streams apps read topic "${topic}". ${hidden} Their ` +
+        "keys could be handled out of order, and an app with state would stop. Check with the " +
+        "topic's readers, or let an administrator run this.",
+    );
+  }
+  if (unknown.length > 0) return { unfinished, unknown };
+  for (const { group } of groups) {
+    if (apps.includes(group) || !(await isHiddenApp(admin, group))) continue;
+    unknown.push(
+      `Cannot tell whether group "${group}" would stop. It belongs to a Streams app, and you may ` +
+        `not read its description in topic "${statusTopicOf(group)}".`,
+    );
+  }
+  return { unfinished, unknown };
 }
 
 function reasonToStop({ nodes, subtopologies }: AppDescription, topic: string): string | null {

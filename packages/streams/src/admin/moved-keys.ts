@@ -1,9 +1,37 @@
 // More partitions move most keys to another partition, and their old records stay behind.
 
-import type { Admin, GroupSummary } from "@sordini/client";
+import type { Admin, ClientApi, GroupSummary } from "@sordini/client";
 import { listed } from "../errors.ts";
 
 const namedGroupsMax = 5;
+/** How many offsets at the end of each partition show whether a topic has keys. */
+const sampledOffsetsMax = 100;
+/** The console runs the check inside a broker, so it decompresses no larger batch. */
+const sampledBatchBytesMax = 16 << 20;
+
+/** Returns true if the topic has records, and none of each partition's latest ones has a key. */
+export async function hasNoKeys(
+  client: ClientApi,
+  topic: string,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const ends = await client.admin().listOffsets([topic], "latest");
+  const sources = ends.map(({ partition, offset }) => {
+    return { topic, partition, from: Math.max(0, (offset ?? 0) - sampledOffsetsMax) };
+  });
+  await using consumer = client.consumer({
+    stopAtEnd: true,
+    outOfRange: "earliest",
+    isolation: "read_uncommitted",
+    maxDecompressedBytes: sampledBatchBytesMax,
+  });
+  let hasRecords = false;
+  for await (const { key } of consumer.subscribe(sources, { signal })) {
+    if (key !== null) return false;
+    hasRecords = true;
+  }
+  return hasRecords;
+}
 
 /** Explains what moved keys would do to a compacted topic that has records, or returns null. */
 export async function checkCompactedKeys(
@@ -19,24 +47,23 @@ export async function checkCompactedKeys(
   );
 }
 
-/** Explains which groups could handle a key's records out of order, and why some are unknown. */
+/** Explains which of the topic's groups could handle a key's records out of order. */
 export async function checkUnfinishedKeys(
   admin: Admin,
-  topic: string,
-): Promise<{ readonly risk: string | null; readonly warnings: readonly string[] }> {
-  const { groups, warnings } = await admin.summarizeGroups({ topic });
+  { topic, groups }: { readonly topic: string; readonly groups: readonly GroupSummary[] },
+): Promise<string | null> {
   const hasRecords = groups.some(hasNotCommitted) && !(await isEmpty(admin, topic));
   const behind = groups
     .filter((each) => (each.lag ?? 0) > 0 || (hasRecords && hasNotCommitted(each)))
     .map(({ group }) => group);
-  if (behind.length === 0) return { risk: null, warnings };
+  if (behind.length === 0) return null;
   const more = behind.length > namedGroupsMax ? ` and ${behind.length - namedGroupsMax} more` : "";
   const names = listed(behind.slice(0, namedGroupsMax)) + more;
-  const risk =
+  return (
     `${behind.length === 1 ? `Group ${names} has` : `Groups ${names} have`} unfinished records ` +
     `in topic "${topic}". Most keys would move to another partition, so their new records could ` +
-    "be handled out of order, before the waiting ones. Pause the producers until the lag is 0.";
-  return { risk, warnings };
+    "be handled out of order, before the waiting ones. Pause the producers until the lag is 0."
+  );
 }
 
 /** Such a group is assigned the topic, and may be stuck at its first record. */

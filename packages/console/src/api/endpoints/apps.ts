@@ -2,6 +2,7 @@ import { appsAmong } from "@sordini/model/internal-topics";
 import {
   checkAddedPartitions,
   checkDeletedTopics,
+  findApp,
   findAppTopics,
   inspectApp,
   listApps,
@@ -16,7 +17,10 @@ import { content, inspectionOf } from "./messages.ts";
 const ofApp = v.object({ app: v.string() });
 
 export const appEndpoints = {
-  "apps.names": query(v.object({}), async (_, { admin }) => appsAmong(await admin.listTopics())),
+  "apps.ownsGroup": query(
+    v.object({ group: v.string() }),
+    async ({ group }, { admin }) => (await findApp(admin, [group])) !== undefined,
+  ),
 
   "apps.list": query(v.object({}), (_, { client }) => listApps(client)),
 

@@ -106,7 +106,10 @@ export const topicEndpoints = {
   "topics.addPartitions": change(
     v.object({ ...confirmed.entries, count: wholeNumber }),
     async ({ topic, topicId, count, acceptsRisks }, { admin, client }) => {
-      if (!acceptsRisks) refuseRisks((await checkAddedPartitions(client, topic)).risks);
+      if (!acceptsRisks) {
+        const { risks, warnings } = await checkAddedPartitions(client, topic);
+        refuseRisks([...risks, ...warnings]);
+      }
       await refuseRecreated(admin, topic, topicId);
       await admin.createPartitions([{ name: topic, count }]);
     },

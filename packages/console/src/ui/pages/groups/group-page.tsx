@@ -49,7 +49,7 @@ import { isFarBehind, trendOf } from "./trend.ts";
 export function GroupPage({ group }: ViewProps<"group">) {
   const query = useQuery("groups.describe", { group }, { refreshMs: 3000 });
   const { data } = query;
-  const isApp = useQuery("apps.names", {}, { refreshMs: null }).data?.includes(group);
+  const isApp = useQuery("apps.ownsGroup", { group }, { refreshMs: null }).data;
   return (
     <Page
       title={groupName(group)}

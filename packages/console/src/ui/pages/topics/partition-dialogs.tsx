@@ -20,7 +20,7 @@ export function AddPartitionsDialog({ topic, current, onClose }: Props) {
   const preview = useQuery("apps.previewAddPartitions", { topic }, { refreshMs: null });
   const { risks = [], warnings = [] } = preview.data ?? {};
   const { topicId, idError } = useFirstTopicId(topic);
-  const yes = risks.length > 0;
+  const yes = risks.length + warnings.length > 0;
   const isReady = count > current && preview.data !== undefined && topicId !== undefined;
   return (
     <ChangeDialog
