@@ -148,11 +148,11 @@ tests:
       - series: sordini_disk_free_bytes{job="sordini",instance="a"}
         values: "50x60"
       - series: sordini_disk_free_bytes{job="sordini",instance="b"}
-        values: "360-1x60"
+        values: "280-1x60"
       - series: sordini_disk_free_bytes{job="sordini",instance="c"}
         values: "200x60"
       - series: sordini_disk_free_bytes{job="sordini",instance="d"}
-        values: "1000-5x60"
+        values: "600-5x60"
     alert_rule_test:
       - eval_time: 60m
         alertname: SordiniDiskFullSoon
@@ -163,7 +163,7 @@ tests:
               runbook: docs/operations/monitoring.md#sordinidiskfullsoon
           - exp_labels: { severity: warning, job: sordini, instance: b }
             exp_annotations:
-              summary: b has 30% of its disk left.
+              summary: b has 22% of its disk left.
               runbook: docs/operations/monitoring.md#sordinidiskfullsoon
 
   - name: an overdue certificate fires one alert, and a short-lived one fires none

@@ -60,12 +60,12 @@ groups:
 
   - name: sordini-nodes
     rules:
-      # A disk fills quickly until retention starts, so the trend counts only below 40 % free space.
+      # The default retention may fill 70 % of a disk, so the trend counts only below 25 % free space.
       - alert: SordiniDiskFullSoon
         expr: |
           sordini_disk_free_bytes{job=~"sordini.*"} / sordini_disk_size_bytes < 0.1
           or (
-            sordini_disk_free_bytes{job=~"sordini.*"} / sordini_disk_size_bytes < 0.4
+            sordini_disk_free_bytes{job=~"sordini.*"} / sordini_disk_size_bytes < 0.25
             and predict_linear(sordini_disk_free_bytes[60m], 6 * 3600) < 0
           )
         for: 10m

@@ -114,36 +114,16 @@ export const targets: readonly Target[] = [
     percentMin: 80,
   },
   {
-    file: "broker/src/ports/retention-hold.ts",
-    tests: ["broker/test/waiting-rules.test.ts", "broker/test/waiting-retention.test.ts"],
-    percentMin: 75,
-  },
-  {
-    file: "broker/src/retention/waiting-rules.ts",
-    tests: ["broker/test/waiting-rules.test.ts"],
-    percentMin: 90,
-  },
-  {
-    file: "broker/src/retention/waiting-retention.ts",
-    tests: ["broker/test/waiting-retention.test.ts", "queues/test/default-retention.test.ts"],
-    percentMin: 65,
-  },
-  {
-    file: "broker/src/retention/slowest-groups.ts",
-    tests: ["broker/test/slowest-groups.test.ts"],
-    percentMin: 80,
-  },
-  {
-    file: "broker/src/retention/reader-survey.ts",
-    tests: ["broker/test/reader-survey.test.ts", "broker/test/waiting-retention.test.ts"],
-    percentMin: 75,
+    file: "broker/src/retention/surplus-rule.ts",
+    tests: ["broker/test/surplus-rule.test.ts"],
+    percentMin: 85,
   },
   {
     file: "broker/src/maintenance/retention-manager.ts",
     tests: [
       "object-storage/test/expired-records.test.ts",
       "broker/test/full-disk.test.ts",
-      "broker/test/waiting-retention.test.ts",
+      "broker/test/default-retention.test.ts",
       "broker/test/retention.test.ts",
       "queues/test/job-retention.test.ts",
     ],

@@ -376,8 +376,9 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   broker: [
     ["apps"],
     ["lifecycle"],
-    ["maintenance", "statistics"],
+    ["maintenance"],
     ["retention"],
+    ["statistics"],
     ["requests"],
     ["health"],
     ["produce", "fetch", "push", "groups", "transactions", "schemas"],

@@ -75,6 +75,3 @@ export const rejectionLogIntervalMs = 1_000;
 
 /** The highest value of `sordini.object.store.cleanup.interval.ms`. */
 export const storeCleanupIntervalMsMax = 1_800_000;
-
-/** How much longer than the default `retention.ms` unread records are kept. */
-export const retentionWaitMsMax = 30 * 86_400_000;

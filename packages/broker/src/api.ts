@@ -212,6 +212,8 @@ export interface DirectoryDescription {
   readonly isOnline: boolean;
   /** Why the directory is offline, or null if it is online. */
   readonly outage: Outage | null;
+  /** See `LogDirectory.isOutOfSpace`. */
+  readonly isOutOfSpace: boolean;
   /** The size of its file system; null if the disk has failed or does not respond. */
   readonly space: DiskSpace | null;
   readonly logs: readonly (PartitionRef & { readonly sizeBytes: number })[];

@@ -46,7 +46,7 @@ import type { ReplicaHosts } from "./lifecycle/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicationHello, SenderEvents, SenderStream } from "./ports/replication-stream.ts";
 import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
-import { WaitingRetention } from "./retention/waiting-retention.ts";
+import { SurplusMonitor } from "./retention/surplus-monitor.ts";
 import { BrokerStatistics } from "./statistics/broker-statistics.ts";
 import type { CalleeEvents, CalleeStream, PeerHello } from "./ports/peer-stream.ts";
 import type { TransactionsApi } from "./transactions/api.ts";
@@ -67,7 +67,7 @@ export class Broker {
   readonly features: readonly BrokerFeature[];
   readonly #options: BrokerOptions;
   readonly #components: Components;
-  readonly #waiting: WaitingRetention;
+  readonly #surplus: SurplusMonitor;
   readonly #retention: RetentionManager;
   readonly #cleaner: LogCleaner;
   readonly #scrubber: LogScrubber;
@@ -106,23 +106,26 @@ export class Broker {
       onSpaceFreed: () =>
         options.onSpaceFreed?.("A log directory that was full has free space again"),
     });
+    const queues = added.find((each) => each.retention)?.retention;
+    this.#surplus = new SurplusMonitor({
+      ...this.#components,
+      delayOf: (topic) => queues?.delayOf(topic) ?? 0,
+      checkMs: config.retentionCheckMs,
+    });
     this.#diskReporter = new DiskReporter({
       ...this.#components,
       nodeId: config.nodeId,
       brokerEpoch: () => this.brokerEpoch,
+      surplusBytesOf: (ref) => this.#surplus.surplusBytesOf(ref),
       log,
-    });
-    this.#waiting = new WaitingRetention({
-      ...this.#components,
-      holdRetention: added.find((each) => each.holdRetention)?.holdRetention,
-      checkMs: config.retentionCheckMs,
     });
     this.#retention = new RetentionManager({
       ...this.#components,
       nodeId: config.nodeId,
       log,
       events,
-      waiting: this.#waiting,
+      inspector: options.inspector,
+      holdsOf: (leader) => queues?.hold(leader) ?? null,
       checkMs: config.retentionCheckMs,
       onOffline: (partition) => this.#manager?.decideAgain(partition),
     });
@@ -155,8 +158,14 @@ export class Broker {
     };
     const logs = () => this.#logs;
     const logQuarantine = new LogQuarantine({ ...this.#components, quarantine, logs, log });
-    const reports = [node, health, this.statistics, quarantine, quarantines, pauses, this.#waiting];
-    const maintenance = [this.#retention, this.#cleaner, this.#scrubber, logQuarantine];
+    const reports = [node, health, this.statistics, quarantine, quarantines, pauses];
+    const maintenance = [
+      this.#retention,
+      this.#surplus,
+      this.#cleaner,
+      this.#scrubber,
+      logQuarantine,
+    ];
     const predecessors = new Predecessors(this.#components);
     return [...reports, ...maintenance, predecessors, groups, transactions, router, schemas];
   }

@@ -120,9 +120,10 @@ export {
 } from "./statistics/queue-progress.ts";
 export {
   delaysOf,
+  expiryWarningMs,
   heldLogStart,
   noHolds,
-  type QueueHold,
+  type RetentionHold,
   type RetentionHolds,
 } from "./ports/retention-hold.ts";
 export type { TransactionCoordinator } from "./transactions/coordinator.ts";

@@ -1,4 +1,4 @@
-import type { Budget } from "@sordini/base";
+import type { Budget, Millis } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import type { ObjectEntries } from "valibot";
 import type { ColdLog, ColdSpan } from "./replicas/cold-log.ts";
@@ -8,7 +8,7 @@ import type { PeerCallRow } from "./ports/peer-calls.ts";
 import type { LeaderReplica } from "./replicas/leader-replica.ts";
 import type { Partition } from "./replicas/partition.ts";
 import type { OperationSet } from "./requests/operation.ts";
-import type { QueueHold } from "./ports/retention-hold.ts";
+import type { RetentionHold } from "./ports/retention-hold.ts";
 
 export type ReportedBudget = Pick<Budget, "used" | "total" | "usedByPrincipal" | "portionOf">;
 
@@ -35,11 +35,16 @@ export interface BrokerFeature {
     /** Returns `ColdLog.span` for a partition that this broker may no longer replicate. */
     spanOf(ref: PartitionRef): ColdSpan | null;
   };
-  /**
-   * Called before retention is applied to a partition that this broker leads. It returns null if
-   * the feature needs none of its records, and never rejects. At most one feature has it.
-   */
-  readonly holdRetention?: (leader: LeaderReplica) => Promise<readonly QueueHold[]> | null;
+  /** At most one feature keeps records for longer than their retention. */
+  readonly retention?: {
+    /**
+     * Called before retention is applied to a partition that this broker leads. It returns null if
+     * the feature needs none of its records, and never rejects.
+     */
+    hold(leader: LeaderReplica): Promise<readonly RetentionHold[]> | null;
+    /** Returns the longest `delayMs` that a hold on the topic can have. */
+    delayOf(topic: string): Millis;
+  };
   /** The feature's own budgets, by the names under which the metrics report them. */
   readonly budgets?: Readonly<Record<string, ReportedBudget>>;
   /** Called once the log directories are open, before any metadata has arrived. */

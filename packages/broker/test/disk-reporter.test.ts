@@ -6,7 +6,7 @@ import { VirtualTime } from "./virtual-time.ts";
 const logCount = 3_000;
 
 /** Starts the reporter of a broker whose logs have sizes from 1 to `logCount` bytes. */
-async function reporterAmong(brokerCount: number) {
+async function reporterAmong(brokerCount: number, surplusBytesOf = () => 0) {
   const time = new VirtualTime();
   const reports: DiskReport[] = [];
   const logs = Array.from({ length: logCount }, (_, partition) => {
@@ -22,7 +22,10 @@ async function reporterAmong(brokerCount: number) {
     nodeId: 1,
     brokerEpoch: () => 1,
     view: { image },
-    describeDirectories: async () => [{ path: "/", isOnline: true, outage: null, space, logs }],
+    describeDirectories: async () => [
+      { path: "/", isOnline: true, outage: null, isOutOfSpace: false, space, logs },
+    ],
+    surplusBytesOf,
     client: {
       reportDiskUsage: async (report) => {
         reports.push(report);
@@ -51,4 +54,11 @@ test("a broker of a large cluster reports its largest logs first, and the rest l
   expect(reports.map(({ logs }) => logs.length)).toEqual([logCount, 100, logCount]);
   expect(reports[1]?.logs.every(({ sizeBytes }) => sizeBytes > logCount - 100)).toBe(true);
   expect(reports[1]?.freeBytes).toBe(1e8);
+});
+
+test("the surplus counts as free space, and not as the size of its log", async () => {
+  const { reports } = await reporterAmong(1, () => 1_000);
+  const sizes = reports[0]!.logs.map(({ sizeBytes }) => sizeBytes);
+  expect([sizes.length, Math.max(...sizes)]).toEqual([2_000, 2_000]);
+  expect(reports[0]?.freeBytes).toBe(1e8 + (1_000 * 1_001) / 2 + 2_000 * 1_000);
 });

@@ -72,12 +72,12 @@ test("holds that were requested in an earlier leadership delete nothing", async 
   const cluster = new TestCluster();
   cluster.retentionCheckMs = 100;
   const first = Promise.withResolvers<[]>();
-  const holdsAll = { groupId: "jobs", offset: 0, isExtensible: false, delayMs: 3_600_000 };
+  const holdsAll = { delayMs: 3_600_000 };
   let requestCount = 0;
   // The queue learns of its jobs only after the first check has asked for them.
-  const holdRetention = () =>
+  const hold = () =>
     requestCount++ === 0 ? first.promise : Promise.resolve([{ ...holdsAll, firstOffset: () => 0 }]);
-  cluster.brokerOptions = { features: [() => ({ holdRetention })] };
+  cluster.brokerOptions = { features: [() => ({ retention: { hold, delayOf: () => 0 } })] };
   for (const id of [1, 2]) await cluster.startBroker(id);
   const configs = { "retention.ms": "1000" };
   const flights = await cluster.topic("flights", { replicas: [1, 2], configs });

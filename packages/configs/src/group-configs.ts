@@ -81,7 +81,7 @@ export const effectiveGroupConfigs = {
     doc:
       "The topics for which a share group is a job queue. Its unfinished jobs delay a topic's " +
       "retention, so adding one needs AlterConfigs on it. An item such as `reader:orders` " +
-      "needs only Read, and delays only the default retention. Appending one form " +
+      "needs only Read, and delays no retention. Appending one form " +
       "replaces the other.",
   },
   "sordini.share.paused.topics": {

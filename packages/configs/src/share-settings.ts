@@ -74,7 +74,7 @@ export const shareSettings = {
   "sordini.queue.retention.delay.ms": clusterWide("604800000", {
     type: integer("long", { min: 0 }),
     doc:
-      "How much longer than `retention.ms` a topic keeps the unfinished jobs of the groups that " +
+      "How much longer than its retention a topic keeps the unfinished jobs of the groups that " +
       "name it in `sordini.share.queue.topics`. `retention.bytes` is not delayed.",
   }),
 } as const;

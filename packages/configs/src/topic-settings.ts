@@ -57,7 +57,7 @@ export const effectiveConfigs = {
     doc:
       "How long records are retained. A record's age counts from its arrival, or from its " +
       "timestamp if that is later. -1 means no time limit. Unless it is set at some level, " +
-      "retention waits for up to 30 more days for queues and established groups.",
+      "records stay for 7 to 37 days: those older than seven go while a disk is over 70% full.",
   }),
   "retention.bytes": define("log.retention.bytes", "-1", {
     type: limitOrUnlimited(integer("long", { min: 0 })),

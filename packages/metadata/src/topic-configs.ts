@@ -3,6 +3,7 @@ import type { CleanupPolicy } from "@sordini/configs";
 import { isMirrorMark, restorePendingKey, restoreSourceKey, restoreTimeKey } from "@sordini/model";
 import {
   type ConfigDefaults,
+  isTopicConfigSet,
   minInsyncSetting,
   type TopicConfigKey,
   topicConfigValue,
@@ -19,6 +20,8 @@ export interface TopicConfig {
   readonly compactionLagMsMax: Millis;
   readonly deleteRetentionMs: Millis;
   readonly retentionMs: Millis;
+  /** How much longer records stay while the disks have space. It is 0 for a chosen retention. */
+  readonly surplusMs: Millis;
   readonly retentionBytes: number;
   /** The Unix time from which `retentionMs` counts for records with an earlier timestamp. */
   readonly retentionFromMs?: Millis;
@@ -43,6 +46,9 @@ export interface TopicConfig {
   readonly durability: "fsync" | "page-cache";
 }
 
+/** The default retention keeps records for seven days for certain, and for up to 37 (I113). */
+const defaultSurplusMs = 30 * 86_400_000;
+
 /** Returns the effective settings of a topic. An unknown topic gets the defaults. */
 export function topicConfig(image: Image, topic: string, defaults: ConfigDefaults): TopicConfig {
   const value = <K extends TopicConfigKey>(key: K) =>
@@ -52,10 +58,17 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
   // Syncing every batch satisfies any flush limit.
   const hasFlushLimit =
     Math.min(value("flush.messages"), value("flush.ms")) < Number.MAX_SAFE_INTEGER;
-  // Total retention applies to the disk too, so -2 needs no limit of its own.
-  const localLimit = (key: "local.retention.ms" | "local.retention.bytes") =>
-    value("remote.log.copy.disable") ? -1 : Math.max(-1, value(key));
   const restoredAt = configsOf(image, { type: "topic", name: topic }).get(restoreTimeKey);
+  const hasSurplus =
+    writerOf(image, topic) === "clients" &&
+    value("cleanup.policy").includes("delete") &&
+    !isTopicConfigSet(image, { topic, key: "retention.ms" }, defaults);
+  // Total retention applies to the disk too, so -2 needs no limit of its own. Only the surplus does
+  // not stay there.
+  const localLimit = (key: "local.retention.ms" | "local.retention.bytes", unset: number) => {
+    if (value("remote.log.copy.disable")) return -1;
+    return value(key) < 0 ? unset : value(key);
+  };
   const config: TopicConfig = {
     cleanupPolicy: value("cleanup.policy"),
     dirtyRatioMin: value("min.cleanable.dirty.ratio"),
@@ -63,12 +76,13 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     compactionLagMsMax: compactionDeadlineMs(image, topic, defaults),
     deleteRetentionMs: value("delete.retention.ms"),
     retentionMs: value("retention.ms"),
+    surplusMs: hasSurplus ? defaultSurplusMs : 0,
     retentionBytes: value("retention.bytes"),
     ...(restoredAt !== undefined && { retentionFromMs: Number(restoredAt) }),
     ...(value("remote.storage.enable") && {
       localRetention: {
-        retentionMs: localLimit("local.retention.ms"),
-        retentionBytes: localLimit("local.retention.bytes"),
+        retentionMs: localLimit("local.retention.ms", hasSurplus ? value("retention.ms") : -1),
+        retentionBytes: localLimit("local.retention.bytes", -1),
       },
     }),
     segmentBytes: value("segment.bytes"),

@@ -29,6 +29,8 @@ function check(layers: Layers, expected: Partial<TopicConfig>): void {
   const staticConfigs = new Map(Object.entries(layers.static ?? {}));
   expect(topicConfig(image, "flights", { brokerId: 0, staticConfigs })).toEqual({
     ...defaults,
+    // These tests set `retention.ms` only where they expect a value.
+    ...("retentionMs" in expected && { surplusMs: 0 }),
     ...expected,
   });
 }
@@ -40,6 +42,7 @@ const defaults: TopicConfig = {
   compactionLagMsMax: 604_800_000,
   deleteRetentionMs: 86_400_000,
   retentionMs: 604_800_000,
+  surplusMs: 30 * 86_400_000,
   retentionBytes: -1,
   segmentBytes: 1_073_741_824,
   segmentMs: 604_800_000,

@@ -89,14 +89,6 @@ export function defaultQueueGroup(topic: string): string {
   return `${topic}.queue`;
 }
 
-/**
- * Returns the group whose configs mark a topic that has jobs but no queue yet. It lists the topic
- * as a mere reader's, and never has members.
- */
-export function addedJobsGroup(topic: string): string {
-  return `${defaultQueueGroup(topic)}:added`;
-}
-
 /** The group config that lists the topics for which a share group is a job queue. */
 export const queueTopicsKey = "sordini.share.queue.topics";
 

@@ -77,7 +77,7 @@ export function createQueues(options: BrokerOptions, core: Components): Queues {
   const retention = new JobRetention({ ...core, share });
   return {
     budgets,
-    holdRetention: (leader) => retention.hold(leader),
+    retention,
     schedules: () =>
       scheduler.localCounts().map(({ topic, scheduled, nextDueMs }) => {
         const lateMs = Math.max(0, core.clock.wallMs() - (nextDueMs ?? Infinity));

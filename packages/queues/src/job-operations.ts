@@ -10,7 +10,6 @@ import {
   parseJobId,
   type TopicQueues,
 } from "@sordini/model";
-import type { NoFields } from "@sordini/model/schemas";
 import type { QueueCore } from "./core.ts";
 import { entryBytesOf } from "./jobs/entries.ts";
 import { demandedPrefixOf } from "./share/dead-letter-topic.ts";
@@ -78,15 +77,6 @@ export const describeTopicQueues = operation<{ readonly topic: string }, TopicQu
     const retentionDelayMs = core.view.setting("sordini.queue.retention.delay.ms");
     return { retainingGroups: core.retention.groupsOf(topic), retentionDelayMs, ...repeating };
   },
-});
-
-/**
- * Marks a topic to which a client adds jobs. Write suffices, because the mark delays no retention
- * that was chosen, and only while the disks have space.
- */
-export const markQueueTopic = operation<{ readonly topic: string }, NoFields, QueueCore>({
-  authorize: ({ topic }, permissions) => permissions.check("write", topicResource(topic)),
-  handle: async ({ topic }, { core, context }) => (await core.retention.mark(topic, context)) ?? {},
 });
 
 /** Lets a worker name its dead-letter topic without the permission to read a broker's configs. */

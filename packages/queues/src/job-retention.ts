@@ -1,5 +1,4 @@
 import {
-  type Failure,
   isFailure,
   type Millis,
   type Offset,
@@ -7,7 +6,6 @@ import {
   partitionKey,
 } from "@sordini/base";
 import {
-  type Call,
   type Components,
   integer,
   internalTimeoutMs,
@@ -15,22 +13,23 @@ import {
   partitionFields,
   peerMethod,
   quantity,
-  type QueueHold,
+  type RetentionHold,
   serving,
 } from "@sordini/broker/feature";
 import type { Image } from "@sordini/metadata";
-import { addedJobsGroup, formatQueueTopic, queueTopicsKey } from "@sordini/model";
 import * as v from "valibot";
 import { validEndOf } from "./share/load-window.ts";
 import { brokerItself } from "./share/queue-calls.ts";
 import type { SharePath } from "./share/share-path.ts";
+
+const delayKey = "sordini.queue.retention.delay.ms";
 
 const progressSchema = v.nullable(v.object({ start: quantity, lastEpoch: integer }));
 
 /** A group's progress in each partition of its topics. It is null where none is stored yet. */
 type Starts = ReadonlyMap<PartitionKey, v.InferOutput<typeof progressSchema>>;
 
-/** The groups of a topic's queues, and whether each may delay a retention that was chosen. */
+/** The groups of a topic's queues, and whether each may delay its retention. */
 type Groups = Map<string, boolean>;
 
 const readQueueStarts = peerMethod({
@@ -40,8 +39,7 @@ const readQueueStarts = peerMethod({
   response: v.array(v.object({ ...partitionFields, progress: progressSchema })),
 });
 
-export interface JobRetentionOptions
-  extends Pick<Components, "view" | "groups" | "callPeer" | "sync"> {
+export interface JobRetentionOptions extends Pick<Components, "view" | "groups" | "callPeer"> {
   readonly share: SharePath;
 }
 
@@ -56,18 +54,17 @@ export class JobRetention {
   readonly #reads = new Map<string, Promise<Starts | null>>();
   /** The starts that each leader has last read, by group. */
   readonly #previous = new WeakMap<LeaderReplica, ReadonlyMap<string, Offset>>();
-  readonly #marking = new Map<string, Promise<Failure | null>>();
   #index: { configs: Image["configs"]; groupsByTopic: Map<string, Groups> } | null = null;
 
   constructor(options: JobRetentionOptions) {
     this.#options = options;
   }
 
-  /** See `BrokerFeature.holdRetention`. */
-  hold(leader: LeaderReplica): Promise<readonly QueueHold[]> | null {
+  /** See `BrokerFeature.retention`. */
+  hold(leader: LeaderReplica): Promise<readonly RetentionHold[]> | null {
     const topic = this.#options.view.topicName(leader.ref.topicId) ?? "";
     const groups = this.#groupsByTopic().get(topic);
-    return groups === undefined ? null : this.#holdsFor(leader, topic, groups);
+    return groups === undefined ? null : this.#holdsFor(leader, groups);
   }
 
   /** Returns the groups whose unfinished jobs may delay a topic's retention, sorted by name. */
@@ -76,46 +73,16 @@ export class JobRetention {
     return groups.flatMap(([groupId, delaysRetention]) => (delaysRetention ? [groupId] : []));
   }
 
-  /**
-   * Makes the default retention wait for the topic's first worker. It changes nothing if the topic
-   * has another retention, is marked already, or has a queue.
-   */
-  async mark(topic: string, call: Call): Promise<Failure | null> {
-    const { view } = this.#options;
-    const found = view.topicState(topic);
-    if (isFailure(found)) return found;
-    const groupIds = [...(this.#groupsByTopic().get(topic)?.keys() ?? [])];
-    if (!view.hasDefaultRetention(topic) || groupIds.includes(addedJobsGroup(topic))) return null;
-    const all = await Promise.all(groupIds.map((groupId) => this.#readOnce(groupId)));
-    const first = partitionKey({ topicId: found.topicId, partition: 0 });
-    if (all.some((starts) => starts?.has(first) === true)) return null;
-    return this.#setMark(topic, formatQueueTopic({ topic, delaysRetention: false }), call);
+  /** Returns the longest time for which a queue may delay the topic's retention. */
+  delayOf(topic: string): Millis {
+    return this.groupsOf(topic).length > 0 ? this.#options.view.setting(delayKey) : 0;
   }
 
-  /** The partitions of a topic, and the clients that add to it, share one command. */
-  #setMark(topic: string, value: string | null, call: Call): Promise<Failure | null> {
-    const key = `${topic} ${value}`;
-    const submit = async () => {
-      const resource = { type: "group", name: addedJobsGroup(topic) } as const;
-      const changes = [{ resource, key: queueTopicsKey, value }];
-      const command = { kind: "alterConfigs", changes, validateOnly: false } as const;
-      const reply = await this.#options.sync.submit(command, call);
-      this.#marking.delete(key);
-      return isFailure(reply) ? reply : (reply.results.find((each) => isFailure(each)) ?? null);
-    };
-    const marking = this.#marking.get(key) ?? submit();
-    this.#marking.set(key, marking);
-    return marking;
-  }
-
-  async #holdsFor(leader: LeaderReplica, topic: string, groups: Groups): Promise<QueueHold[]> {
+  async #holdsFor(leader: LeaderReplica, groups: Groups): Promise<RetentionHold[]> {
     const { view, share } = this.#options;
     const previous = this.#previous.get(leader);
     const known = new Map<string, Offset>();
-    const delayKey = "sordini.queue.retention.delay.ms";
-    const isExtensible = !view.isSettingChosen(delayKey);
-    const queues = [...groups].filter(([groupId]) => groupId !== addedJobsGroup(topic));
-    const reads = queues.map(async ([groupId, delaysRetention]): Promise<QueueHold[]> => {
+    const reads = [...groups].map(async ([groupId, delaysRetention]): Promise<RetentionHold[]> => {
       // The read also makes the group's window count the jobs that retention has removed.
       const start = await this.#startOf(leader, groupId);
       if (start === Infinity) return [];
@@ -130,18 +97,10 @@ export class JobRetention {
       // The retry of a dead job may have lowered the start since the coordinator responded.
       const firstOffset = () =>
         Math.min(stored, share.find(groupId, leader.ref)?.start ?? Infinity);
-      const delayMs = delaysRetention ? view.setting(delayKey) : 0;
-      return [{ groupId, offset: start, delayMs, isExtensible, firstOffset }];
+      return delaysRetention ? [{ delayMs: view.setting(delayKey), firstOffset }] : [];
     });
     const holds = (await Promise.all(reads)).flat();
     this.#previous.set(leader, known);
-    if (!groups.has(addedJobsGroup(topic))) return holds;
-    if (holds.every(({ offset }) => offset === null)) {
-      const offset = holds.length === 0 ? 0 : null;
-      return [...holds, { groupId: null, offset, delayMs: 0, isExtensible, firstOffset: () => 0 }];
-    }
-    // A queue has taken over. If the mark cannot be removed now, the next check tries again.
-    void this.#setMark(topic, null, { caller: brokerItself, timeoutMs: internalTimeoutMs });
     return holds;
   }
 

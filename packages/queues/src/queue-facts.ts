@@ -1,4 +1,4 @@
-import { type Clock, isFailure, type Millis, type NodeId, retentionWaitMsMax } from "@sordini/base";
+import { type Clock, isFailure, type Millis, type NodeId } from "@sordini/base";
 import {
   chunksOf,
   type ClusterView,
@@ -176,16 +176,12 @@ function retentionUsedBy(
 ): number {
   const { name, listed, oldestAgeMs, largestBytes } = backlog;
   const config = view.topicConfig(name);
-  const { retentionMs, retentionBytes, retentionFromMs = -Infinity } = config;
+  const { retentionMs, surplusMs, retentionBytes, retentionFromMs = -Infinity } = config;
   if (!config.cleanupPolicy.includes("delete")) return 0;
   const ageMs = Math.min(oldestAgeMs, clock.wallMs() - retentionFromMs);
-  const delayKey = "sordini.queue.retention.delay.ms";
   const isDelayed = listed.some(({ delaysRetention }) => delaysRetention);
-  // If the disks end the wait earlier, the leaders report `unread-records-expiring`.
-  const isExtensible = listed.length > 0 && !view.isSettingChosen(delayKey);
-  const waits = isExtensible && view.hasDefaultRetention(name);
-  const ownDelayMs = isDelayed ? view.setting(delayKey) : 0;
-  const delayMs = waits ? retentionWaitMsMax : ownDelayMs;
+  // If a disk shortens the default retention, health reports `unread-records-expiring`.
+  const delayMs = surplusMs + (isDelayed ? view.setting("sordini.queue.retention.delay.ms") : 0);
   return Math.max(
     retentionMs < 0 ? 0 : ageMs / Math.max(1, retentionMs + delayMs),
     retentionBytes < 0 ? 0 : largestBytes / Math.max(1, retentionBytes),

@@ -22,6 +22,8 @@ export interface LogDirectory {
   readonly online: boolean;
   /** Null while the directory is online, and after a normal close. */
   readonly outage: Outage | null;
+  /** True if it is exhausted for lack of disk space, and not of file descriptors. */
+  readonly isOutOfSpace: boolean;
   /**
    * Describes a past loss or corruption of the journal or checkpoint, after which logs may have
    * vanished without a trace. It is null if the directory's list of logs is known to be complete.

@@ -176,6 +176,8 @@ export interface PartitionLog {
    * active segment has expired, it is rolled. The caller then passes the result to `raiseLogStart`.
    */
   sealExpired(highWatermark: Offset, options?: RetentionOptions): Offset;
+  /** Lists the segments that retention would delete at the Unix time `nowMs`, oldest first. */
+  expiredSegments(nowMs: Millis): readonly ExpiredSegment[];
   reconfigure(config: LogConfig): void;
   /**
    * Below this offset, the cleaner has kept only the latest committed record of each key, and no
@@ -214,6 +216,12 @@ export interface PartitionLog {
    */
   loadSnapshot(options?: { readonly ahead: boolean }): Promise<LogSnapshot | null>;
   readonly aborted: StoredAborts;
+}
+
+/** A segment whose file is removed once the log starts at `end`. */
+export interface ExpiredSegment {
+  readonly end: Offset;
+  readonly sizeBytes: number;
 }
 
 /** The aborted transactions that a log keeps on disk (docs/design/transactions.md#reading). */

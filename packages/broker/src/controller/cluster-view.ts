@@ -13,7 +13,6 @@ import {
   brokerModeOf,
   brokersOf,
   isBalancing,
-  isTopicConfigSet,
   checkConfigResource,
   type ConfigChange,
   type ConfigDefaults,
@@ -35,6 +34,7 @@ import {
   queueTopicsOf,
   factorSettingOf,
   isServerConfigSet,
+  isTopicConfigSet,
   serverConfigValue,
   shareGroupSettings,
   topicByName,
@@ -199,7 +199,6 @@ export class ClusterView implements MetadataView {
       // No topic has the empty name, so no topic's overrides apply.
       return withDefaultsOfNewTopic(describeConfigs(this.image, resource, this.#configs), {
         ...this.topicConfig(""),
-        isChosen: this.isTopicSettingChosen("", "retention.ms"),
         replicationFactor: this.setting("default.replication.factor"),
       });
     }
@@ -296,13 +295,6 @@ export class ClusterView implements MetadataView {
 
   topicSetting<K extends TopicConfigKey>(topic: string, key: K, image = this.image): TopicValue<K> {
     return topicConfigValue(image, { topic, key }, this.#configs);
-  }
-
-  /** Whether the topic's records expire by the built-in `retention.ms`, because none is set. */
-  hasDefaultRetention(topic: string): boolean {
-    if (this.isTopicSettingChosen(topic, "retention.ms")) return false;
-    const { cleanupPolicy, retentionMs } = this.topicConfig(topic);
-    return cleanupPolicy.includes("delete") && retentionMs >= 0;
   }
 
   /** Whether the metadata names this broker as the partition's leader. */

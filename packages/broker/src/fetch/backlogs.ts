@@ -155,7 +155,7 @@ function lacksAge(
 }
 
 /** Returns the first batch in the range that a consumer would receive, and where it would begin. */
-async function findFirstRecord(
+export async function findFirstRecord(
   leader: LeaderReplica,
   { from, end }: { readonly from: Offset; readonly end: Offset },
 ): Promise<{ batch: OpaqueBatch; offset: Offset } | "noRecord" | "unknown"> {

@@ -155,11 +155,6 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
     }
   }
 
-  /** Returns the committed state of one shard, after confirming that this broker still leads it. */
-  readShard(partition: number, timeoutMs: Millis): Promise<CoordinatorState | Failure> {
-    return this.#runtime.readPartition(partition, { timeoutMs, isLinearizable: true });
-  }
-
   /** See `CoordinatorRuntime.committedImageOf`. */
   committedImageOf(leader: LeaderReplica): CoordinatorState["image"] | undefined {
     return this.#runtime.committedImageOf(leader);

@@ -1,4 +1,4 @@
-import type { GroupSettings, RecordRetention } from "@sordini/coordinators";
+import type { GroupSettings } from "@sordini/coordinators";
 import type { ClusterView } from "../controller/cluster-view.ts";
 
 /** Reads the effective settings of the group coordinator. */
@@ -18,12 +18,8 @@ export function groupSettingsOf(view: ClusterView): GroupSettings {
     offsetsRetentionMs: view.setting("offsets.retention.minutes") * 60_000,
     recordRetentionOf: view.isSettingChosen("offsets.retention.minutes")
       ? null
-      : (topic) => recordRetentionOf(view, topic),
+      : (topic) => view.topicConfig(topic),
     offsetsRetentionCheckIntervalMs: view.setting("offsets.retention.check.interval.ms"),
     offsetMetadataLengthMax: view.setting("offset.metadata.max.bytes"),
   };
-}
-
-function recordRetentionOf(view: ClusterView, topic: string): RecordRetention {
-  return { ...view.topicConfig(topic), isChosen: view.isTopicSettingChosen(topic, "retention.ms") };
 }

@@ -43,9 +43,6 @@ const fields = {
   hangingTransactions: sample,
   queueCount: v.exactOptional(quantity),
   overdueSchedules: v.exactOptional(sample),
-  slowReaders: v.exactOptional(
-    v.array(v.object({ ...sample.entries, state: v.picklist(["waiting", "expiring", "deleted"]) })),
-  ),
 } satisfies Record<Exclude<keyof BrokerReport, "objectStore" | "responderId">, v.GenericSchema>;
 
 /** Returns the method that reads a broker's facts, including the fields that features add. */

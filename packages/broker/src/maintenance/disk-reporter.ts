@@ -6,7 +6,7 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
-import type { DiskReport, Image } from "@sordini/metadata";
+import type { DiskReport, Image, PartitionRef } from "@sordini/metadata";
 import type { DirectoryDescription } from "../api.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
 
@@ -21,6 +21,8 @@ export interface DiskReporterOptions {
   readonly brokerEpoch: () => BrokerEpoch;
   readonly view: { readonly image: Image };
   readonly describeDirectories: () => Promise<readonly DirectoryDescription[]>;
+  /** The surplus of the default retention counts as free space, because it gives way to a move. */
+  readonly surplusBytesOf: (ref: PartitionRef) => number;
   readonly client: Pick<ControllerClient, "reportDiskUsage">;
   readonly timers: Timers;
   readonly log: LogSink;
@@ -72,8 +74,9 @@ export class DiskReporter {
 
   /** Returns the number of logs in the report. The next report replaces one that fails. */
   async #report(logsMax: number): Promise<number> {
-    const { nodeId, brokerEpoch, client, log } = this.#options;
-    const usage = summarize(await this.#options.describeDirectories(), logsMax);
+    const { nodeId, brokerEpoch, surplusBytesOf, client, log } = this.#options;
+    const directories = await this.#options.describeDirectories();
+    const usage = summarize(directories, { logsMax, surplusBytesOf });
     if (usage === null || this.#isStopped) return 0;
     const refusal = await client.reportDiskUsage({
       brokerId: nodeId,
@@ -90,17 +93,28 @@ export class DiskReporter {
 /** Adds up the directories whose disks respond. Returns null if there are none. */
 function summarize(
   directories: readonly DirectoryDescription[],
-  logsMax: number,
+  { logsMax, surplusBytesOf }: Pick<DiskReporterOptions, "surplusBytesOf"> & { logsMax: number },
 ): Omit<DiskReport, "brokerId" | "brokerEpoch"> | null {
   let capacityBytes = 0;
   let freeBytes = 0;
-  for (const { space, isOnline } of directories) {
+  const logs: DiskReport["logs"][number][] = [];
+  for (const { space, isOnline, logs: all } of directories) {
     // Blocks that the file system reserves would make an empty disk look partly full.
     capacityBytes += space ? space.totalBytes - space.reservedBytes : 0;
-    freeBytes += isOnline ? (space?.usableBytes ?? 0) : 0;
+    const isUsable = isOnline && space !== null;
+    if (isUsable) freeBytes += space.usableBytes;
+    for (const log of all) {
+      const surplusBytes = Math.min(log.sizeBytes, surplusBytesOf(log));
+      if (isUsable) freeBytes += surplusBytes;
+      if (log.sizeBytes > surplusBytes)
+        logs.push({ ...log, sizeBytes: log.sizeBytes - surplusBytes });
+    }
   }
   if (capacityBytes === 0) return null;
-  const logs = directories.flatMap((each) => each.logs).filter(({ sizeBytes }) => sizeBytes > 0);
   if (logs.length > logsMax) logs.sort((a, b) => b.sizeBytes - a.sizeBytes);
-  return { capacityBytes, freeBytes, logs: logs.slice(0, logsMax) };
+  return {
+    capacityBytes,
+    freeBytes: Math.min(freeBytes, capacityBytes),
+    logs: logs.slice(0, logsMax),
+  };
 }

@@ -87,8 +87,9 @@ export class ReplicaLogs {
         logs.push({ ...id, sizeBytes });
         if (++count % entriesPerStepMax === 0) await yieldToEventLoop(timers);
       }
-      const { path, online, outage } = directory;
-      described.push({ path, isOnline: online, outage, space: disks[index] ?? null, logs });
+      const { path, online, outage, isOutOfSpace } = directory;
+      const space = disks[index] ?? null;
+      described.push({ path, isOnline: online, outage, isOutOfSpace, space, logs });
     }
     return described;
   }

@@ -3,10 +3,11 @@ import {
   itemsPerTickMax,
   type LogSink,
   type Millis,
+  type Offset,
   type Timer,
   type Timers,
 } from "@sordini/base";
-import type { EventSink } from "@sordini/model";
+import { defaultRetentionText, type EventSink } from "@sordini/model";
 import type { OffsetSpan } from "@sordini/replication";
 import {
   asStorageError,
@@ -14,6 +15,7 @@ import {
   isExhaustion,
   LogClosedError,
   type PartitionLog,
+  type RecordInspector,
 } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import { prepareDeletion } from "../replicas/deletable-end.ts";
@@ -21,15 +23,26 @@ import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { PausedWork } from "../replicas/paused-work.ts";
-import type { WaitingRetention } from "../retention/waiting-retention.ts";
-import { delaysOf, heldLogStart, noHolds, type RetentionHolds } from "../ports/retention-hold.ts";
+import type { ClusterHealthSource } from "../ports/health-source.ts";
+import { type CallPeer, serving } from "../ports/peer-calls.ts";
+import { expiryWarningMs, heldLogStart, type RetentionHold } from "../ports/retention-hold.ts";
+import { type Expiry, ExpiryNotes } from "../retention/expiry-notes.ts";
+import {
+  hasSurplusOnDisk,
+  releaseSurplus,
+  type SurplusRelease,
+} from "../retention/surplus-monitor.ts";
+import { readExpiries, unreadFacts } from "../retention/unread-facts.ts";
 import { FullFollowers, type FullFollowersOptions } from "./full-followers.ts";
 
 export interface RetentionManagerOptions extends FullFollowersOptions {
   readonly partitions: PartitionTable;
   readonly clock: ClusterClock;
   readonly pauses: PausedWork;
-  readonly waiting: Pick<WaitingRetention, "holdsOf">;
+  /** See `BrokerFeature.retention`. */
+  readonly holdsOf: (leader: LeaderReplica) => Promise<readonly RetentionHold[]> | null;
+  readonly inspector: RecordInspector;
+  readonly callPeer: CallPeer;
   readonly checkMs: Millis;
   readonly timers: Timers;
   readonly log: LogSink;
@@ -38,12 +51,32 @@ export interface RetentionManagerOptions extends FullFollowersOptions {
   readonly onOffline: (partition: Partition) => void;
 }
 
+/** What a leader knows of its replicas' need for space. */
+interface Release {
+  /** The highest start that a replica has requested, and when one last called. */
+  readonly start: Offset;
+  readonly calledAtMs: Millis;
+}
+
+/** For this long after a replica's call, health warns of the whole surplus and one more day. */
+const pressureMs = 3_600_000;
+const warningMsUnderPressure = 86_400_000;
+
 /**
  * Periodically expires the idle producers of each log, and applies retention to the logs that this
  * broker leads. A follower only adopts its leader's log start offset (I81).
  */
 export class RetentionManager {
+  readonly peerCalls = [
+    serving(releaseSurplus, (releases) => releases.map((each) => this.#release(each))),
+    serving(readExpiries, () => this.#expiries()),
+  ];
+  readonly clusterHealthFacts: ClusterHealthSource = (scope) => unreadFacts(this.#options, scope);
   readonly #options: RetentionManagerOptions;
+  readonly #notes: ExpiryNotes;
+  readonly #releases = new WeakMap<LeaderReplica, Release>();
+  /** The start that the latest check would have chosen without any surplus. */
+  readonly #releasable = new WeakMap<LeaderReplica, Offset>();
   /** The partitions for which a `request` is running. */
   readonly #requested = new Set<Partition>();
   /** The leaders whose holds are being determined. */
@@ -53,6 +86,7 @@ export class RetentionManager {
 
   constructor(options: RetentionManagerOptions) {
     this.#options = options;
+    this.#notes = new ExpiryNotes(options);
   }
 
   start(): void {
@@ -84,6 +118,32 @@ export class RetentionManager {
     this.#requested.add(partition);
     const applied = this.#forEachLog((each, log) => this.#applyRetention(each, log), [partition]);
     void applied.then(() => this.#requested.delete(partition));
+  }
+
+  /** See `releaseSurplus`. */
+  #release({ start, ...ref }: SurplusRelease): Offset {
+    const partition = this.#options.partitions.get(ref);
+    const leader = leaderReplicaOf(partition);
+    if (partition === undefined || leader === null) return 0;
+    const isNewPressure = !this.#isUnderPressure(leader);
+    const releasable = this.#releasable.get(leader) ?? 0;
+    // A request never covers records that become surplus later, when the disk may have space.
+    const granted = Math.max(Math.min(start, releasable), this.#releases.get(leader)?.start ?? 0);
+    this.#releases.set(leader, { start: granted, calledAtMs: this.#options.clock.monotonicMs() });
+    if (isNewPressure || granted > leader.logStart) this.request(partition);
+    return releasable;
+  }
+
+  #isUnderPressure(leader: LeaderReplica): boolean {
+    const calledAtMs = this.#releases.get(leader)?.calledAtMs ?? -Infinity;
+    return this.#options.clock.monotonicMs() - calledAtMs < pressureMs;
+  }
+
+  #expiries(): Expiry[] {
+    return [...this.#options.partitions].flatMap((partition) => {
+      const leader = partition.config.surplusMs > 0 ? leaderReplicaOf(partition) : null;
+      return (leader && this.#notes.expiryOf(leader)) ?? [];
+    });
   }
 
   #check(): Promise<void> {
@@ -129,35 +189,55 @@ export class RetentionManager {
     const leader = leaderReplicaOf(partition);
     if (leader === null) return;
     if (this.#awaitingHold.has(leader)) return;
-    const pending = this.#options.waiting.holdsOf(leader, log);
-    if (pending === null)
-      return this.#deleteExpired(partition, log, { leader, awaitsPins, held: noHolds });
+    const pending = this.#options.holdsOf(leader);
+    const noting = this.#noteExpiring(partition, leader, log);
+    if (pending === null && noting === null) {
+      return this.#deleteExpired(partition, log, { leader, awaitsPins, holds: [] });
+    }
     // The holds come from other brokers, and the other logs must not wait for those.
     this.#awaitingHold.add(leader);
-    void pending.then((held) => {
+    void Promise.all([pending, noting]).then(([held]) => {
       this.#awaitingHold.delete(leader);
       if (leaderReplicaOf(partition) !== leader || !log.acceptsDeletions) return;
-      const run = () => this.#deleteExpired(partition, log, { leader, awaitsPins, held });
+      const holds = held ?? [];
+      const run = () => this.#deleteExpired(partition, log, { leader, awaitsPins, holds });
       void this.#forEachLog(run, [partition]);
     });
+  }
+
+  /** A tiered partition finds its expiring records itself, because they are in the object store. */
+  #noteExpiring({ config, cold }: Partition, leader: LeaderReplica, log: PartitionLog) {
+    if (config.surplusMs === 0 || cold.ownsLogStart) return null;
+    const isPressed = this.#isUnderPressure(leader);
+    const delayMs = isPressed ? -warningMsUnderPressure : config.surplusMs - expiryWarningMs;
+    const nowMs = this.#options.clock.retentionTimeMs - delayMs;
+    return this.#notes.note(leader, log.sealExpired(leader.highWatermark, { nowMs }));
   }
 
   async #deleteExpired(
     partition: Partition,
     log: PartitionLog,
-    options: { leader: LeaderReplica; awaitsPins: boolean; held: RetentionHolds },
+    options: { leader: LeaderReplica; awaitsPins: boolean; holds: readonly RetentionHold[] },
   ): Promise<void> {
-    const { leader, awaitsPins, held } = options;
+    const { leader, awaitsPins, holds } = options;
     const { end, isEndStalled } = prepareDeletion(leader, log);
-    if (partition.cold.ownsLogStart) return partition.cold.scheduleRetention(held);
     const { clock } = this.#options;
+    const startWith = (surplusMs: Millis) =>
+      heldLogStart(holds, (delayMs) => {
+        const nowMs = clock.retentionTimeMs - surplusMs - delayMs;
+        return log.sealExpired(end, { nowMs, isEndStalled });
+      });
+    const releasedEnd = () => {
+      const releasable = hasSurplusOnDisk(partition) ? startWith(0) : 0;
+      this.#releasable.set(leader, releasable);
+      return Math.min(this.#releases.get(leader)?.start ?? 0, releasable);
+    };
+    if (partition.cold.ownsLogStart) {
+      const onExpiring = (expiringEnd: Offset) => this.#notes.note(leader, expiringEnd);
+      return partition.cold.scheduleRetention({ holds, onExpiring, releasedEnd });
+    }
     const { logStart: from } = log;
-    const expiredEnd = (delayMs: Millis) =>
-      log.sealExpired(end, { nowMs: clock.retentionTimeMs - delayMs, isEndStalled });
-    const expired = expiredEnd(0);
-    held.onExpired?.(expired);
-    const overdue = new Map(delaysOf(held.holds).map((delayMs) => [delayMs, expiredEnd(delayMs)]));
-    const start = heldLogStart(held.holds, { expired, overdue });
+    const start = Math.max(startWith(partition.config.surplusMs), releasedEnd());
     const unpinned = start > from ? partition.pins.announceDeletion(start) : null;
     // The other logs must not wait for this one.
     if (unpinned !== null && awaitsPins) return void unpinned.then(() => this.request(partition));
@@ -178,13 +258,15 @@ export class RetentionManager {
 
 /** Records the event for a log start that retention has raised. */
 export function recordRetention(events: EventSink, partition: Partition, span: OffsetSpan): void {
-  const { retentionMs, retentionBytes } = partition.config;
+  const { retentionMs, surplusMs, retentionBytes } = partition.config;
+  const time =
+    surplusMs > 0 ? `the default of ${defaultRetentionText}` : `retention.ms=${retentionMs}`;
   events.record({
     type: "log.trimmed",
     topic: partition.topicName,
     partition: partition.ref.partition,
     message:
       `Retention deleted offsets ${span.from} to ${span.to - 1} of ${partition.name} ` +
-      `(retention.ms=${retentionMs}, retention.bytes=${retentionBytes})`,
+      `(${time}, retention.bytes=${retentionBytes})`,
   });
 }

@@ -1,6 +1,6 @@
 import type { Millis, Offset } from "@sordini/base";
 
-/** A request to keep the end of a log for longer than `retention.ms`. */
+/** A queue's request to keep the end of a log for longer than its retention. */
 export interface RetentionHold {
   /** How much longer the records are kept. `retention.bytes` is never delayed. */
   readonly delayMs: Millis;
@@ -8,43 +8,37 @@ export interface RetentionHold {
   firstOffset(): Offset;
 }
 
-/** The hold of a queue. Its `delayMs` applies to any retention, however full the disks are. */
-export interface QueueHold extends RetentionHold {
-  /** Null for the jobs of a topic whose first worker has not started yet. */
-  readonly groupId: string | null;
-  /** The first unfinished offset, or null if it is unknown. `firstOffset` may be lower. */
-  readonly offset: Offset | null;
-  /** Whether the default retention may wait for longer than `delayMs`. */
-  readonly isExtensible: boolean;
-}
-
-/** The holds that one check of a partition must respect. */
+/** What one check of a partition must respect. */
 export interface RetentionHolds {
   readonly holds: readonly RetentionHold[];
-  /** Receives the log start that retention would choose without the holds. */
-  readonly onExpired?: (start: Offset) => void;
+  /** Receives the end of the records that are about to expire, before any of them is deleted. */
+  readonly onExpiring?: (end: Offset) => Promise<void> | null;
+  /** Returns the offset below which the surplus must go, because a replica's disk needs space. */
+  readonly releasedEnd?: () => Offset;
 }
 
 export const noHolds: RetentionHolds = { holds: [] };
 
+/** Health warns this long before the default retention deletes unread records. */
+export const expiryWarningMs = 7 * 86_400_000;
+
 /** Returns the distinct delays for which `heldLogStart` needs a start. */
 export function delaysOf(holds: readonly RetentionHold[]): Millis[] {
-  return [...new Set(holds.map(({ delayMs }) => delayMs))];
+  return [...new Set([0, ...holds.map(({ delayMs }) => delayMs)])];
 }
 
 /**
- * Returns the log start that retention allows under the holds. `expired` is the start without them,
- * and `overdue` has, for each delay, the start if every record were that much younger. With 100 and
- * 20, a hold from offset 60 yields 60, and a hold from offset 5 yields 20.
+ * Returns the log start that retention allows under the holds. `expiredEnd` returns the start if
+ * every record were younger by a delay. If that is 100 without a delay and 20 with the hold's, a
+ * hold from offset 60 yields 60, and a hold from offset 5 yields 20.
  */
 export function heldLogStart(
   holds: readonly RetentionHold[],
-  starts: { readonly expired: Offset; readonly overdue: ReadonlyMap<Millis, Offset> },
+  expiredEnd: (delayMs: Millis) => Offset,
 ): Offset {
-  let start = starts.expired;
+  let start = expiredEnd(0);
   for (const hold of holds) {
-    const overdue = starts.overdue.get(hold.delayMs) ?? 0;
-    start = Math.min(start, Math.max(overdue, hold.firstOffset()));
+    start = Math.min(start, Math.max(expiredEnd(hold.delayMs), hold.firstOffset()));
   }
   return start;
 }

@@ -1,5 +1,10 @@
 import type { Command } from "commander";
-import { mirrorSourceOf, type TopicQueues } from "@sordini/model";
+import {
+  defaultRetentionText,
+  hasDefaultRetention,
+  mirrorSourceOf,
+  type TopicQueues,
+} from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import {
   type Admin,
@@ -33,6 +38,8 @@ interface Topic extends TopicDescription {
   readonly queues: TopicQueues | null;
   /** Null without `configs`, or if the topic is not a mirror. */
   readonly mirrorOf: ReturnType<typeof mirrorSourceOf>;
+  /** True if a Sordini cluster keeps the records for 7 to 37 days, because nothing else is set. */
+  readonly hasDefaultRetention: boolean;
 }
 
 /** How long the command waits for offsets and sizes before it shows the rest without them. */
@@ -67,6 +74,8 @@ const configColumns: readonly Column<ConfigEntry>[] = [
   { title: "VALUE", value: ({ value }) => value },
   { title: "SOURCE", value: ({ source }) => source },
 ];
+
+const defaultRetentionNote = `It keeps records for ${defaultRetentionText}, as the disks allow.\n`;
 
 const hiddenConfigsNote =
   "The configs are hidden, because you lack the describeConfigs permission on this topic.\n";
@@ -120,6 +129,7 @@ async function withDetails(
     readTopicQueues(admin, [...configs.keys()], usageOptions),
     readUsage(admin, described, usageOptions),
   ]);
+  const isSordini = await admin.isSordini();
   const topics = described.map((topic) => ({
     ...topic,
     partitions: topic.partitions.map((each) => ({
@@ -128,6 +138,7 @@ async function withDetails(
     })),
     configs: configs.get(topic.name) ?? null,
     mirrorOf: mirrorSourceOf(configs.get(topic.name) ?? []),
+    hasDefaultRetention: isSordini && hasDefaultRetention(configs.get(topic.name) ?? []),
     queues: queues.byTopic.get(topic.name) ?? null,
   }));
   return { topics, warnings: [...warnings, ...queues.warnings] };
@@ -165,6 +176,7 @@ function describe(topic: Topic, stdout: Terminal): string {
   return [
     `${heading}\n`,
     ...(mirrorOf === null ? [] : [`It is a read-only mirror of cluster ${mirrorOf.clusterId}.\n`]),
+    ...(topic.hasDefaultRetention ? [defaultRetentionNote] : []),
     formatTable<Partition>(columns, partitions, stdout),
     ...(changed.length === 0 ? [] : [formatTable(configColumns, changed, stdout)]),
     ...(queues === null ? [] : formatTopicQueues(name, queues, stdout)),

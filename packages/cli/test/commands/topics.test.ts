@@ -48,6 +48,23 @@ function run(line: string, overrides: Partial<Admin> = {}) {
 }
 
 describe("sordini topic describe", () => {
+  test.each([
+    { source: "default", policy: "compact,delete", isSordini: true, isShown: true },
+    { source: "static", policy: "delete", isSordini: true, isShown: false },
+    { source: "default", policy: "compact", isSordini: true, isShown: false },
+    { source: "default", policy: "delete", isSordini: false, isShown: false },
+  ])("names the span of the default retention: %j", async (given) => {
+    const settings = [
+      { ...entry, key: "retention.ms", value: "604800000", source: given.source },
+      { ...entry, key: "cleanup.policy", value: given.policy, source: "topic" },
+    ] as ConfigEntry[];
+    const { stdout } = await run("topic describe flights", {
+      describeConfigs: async (all) => all.map((resource) => ({ resource, entries: settings })),
+      isSordini: async () => given.isSordini,
+    });
+    expect(stdout.includes("It keeps records for 7 to 37 days")).toBe(given.isShown);
+  });
+
   test("shows partitions, offsets, the leader's size and non-default settings", async () => {
     expect((await run("topic describe flights")).stdout.split("\n")).toEqual([
       "topic flights, 3 partitions, id id-1",

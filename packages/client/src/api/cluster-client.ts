@@ -30,7 +30,6 @@ import type { ClusterContext } from "../producer/accumulator.ts";
 import { RecordProducer } from "../producer/producer.ts";
 import { ProducerPool } from "../producer/producer-pool.ts";
 import { type ClientQueues, JobQueue } from "../queue/job-queue.ts";
-import { TopicMarks } from "../queue/topic-marks.ts";
 import { ScheduledRecords } from "../queue/scheduled.ts";
 import { checkQueue } from "../queue/settings.ts";
 import { type CodecContext, decodeRecord, encodeRecord } from "./record-codec.ts";
@@ -74,7 +73,7 @@ export class ClusterClient implements ClientApi {
   readonly #requestTimeoutMs: number;
   readonly #producers: ProducerPool;
   readonly #consumers = new Set<RecordConsumer>();
-  readonly #queues: ClientQueues = { busy: new Set(), marks: new TopicMarks(), state: "open" };
+  readonly #queues: ClientQueues = { busy: new Set(), state: "open" };
   readonly #schedules = new BoundedMap<string, ScheduledRecords>(
     scheduledTopicsMax,
     ({ isIdle }) => isIdle,

@@ -28,7 +28,6 @@ import { toNewJob, toNewJobs } from "./job.ts";
 import { decodePage } from "./listed-jobs.ts";
 import { checkJobId, checkRepeat, needsScheduler, workerSettings } from "./settings.ts";
 import { Shutdown } from "./shutdown.ts";
-import type { TopicMarks } from "./topic-marks.ts";
 import type { runWorker, WorkerOptions } from "./worker.ts";
 import type { ShareMember } from "./share-member.ts";
 import { notAlive, notReady } from "../retries/probe.ts";
@@ -41,7 +40,6 @@ type State = "open" | "stopping" | "closed";
 export interface ClientQueues {
   /** The queues with workers or delayed calls. The others hold nothing that must be closed. */
   readonly busy: Set<Pick<JobQueue<Topic>, "stopWorkers" | "close">>;
-  readonly marks: TopicMarks;
   state: State;
 }
 
@@ -85,27 +83,27 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     this.#throwIfClosed();
     if (typeof job === "string") throw invalid("A job has no name. Call add({ value }, options)");
     if (options !== undefined && needsScheduler(options, "add")) {
-      return this.#track(this.#marking(this.#delayed.add(job, options)), options);
+      return this.#track(this.#delayed.add(job, options), options);
     }
     const { producer, topic } = this.#context;
-    return toAdded(await this.#marking(producer.send(topic as T, toNewJob(topic, job), options)));
+    return toAdded(await producer.send(topic as T, toNewJob(topic, job), options));
   }
 
   async addMany(jobs: Iterable<RecordFor<T>>, options: AddJobsOptions = {}): Promise<AddedJob[]> {
     this.#throwIfClosed();
     checkIterable(jobs, "jobs");
     if (needsScheduler(options, "addMany")) {
-      return this.#track(this.#marking(this.#delayed.addMany(jobs, options)), options);
+      return this.#track(this.#delayed.addMany(jobs, options), options);
     }
     const { producer, topic } = this.#context;
     const records = toNewJobs(topic, jobs);
-    return (await this.#marking(producer.sendMany(topic as T, records, options))).map(toAdded);
+    return (await producer.sendMany(topic as T, records, options)).map(toAdded);
   }
 
   async repeat(job: RecordFor<T>, options: RepeatJobOptions): Promise<void> {
     this.#throwIfClosed();
     checkRepeat(options);
-    await this.#track(this.#marking(this.#delayed.add(job, options)), options);
+    await this.#track(this.#delayed.add(job, options), options);
   }
 
   async cancel(id: string, options: SendOptions = {}): Promise<boolean> {
@@ -213,14 +211,6 @@ export class JobQueue<T extends Topic> implements Queue<T> {
 
   get #name(): QueueName {
     return { group: this.#context.group, topic: this.#context.topic.name };
-  }
-
-  /** Marks the topic once the jobs are stored, because the first job may create it. */
-  #marking<Result>(adding: Promise<Result>): Promise<Result> {
-    const { marks } = this.#context.queues;
-    if (!marks.isDue(this.#context)) return adding;
-    const marked = adding.then((result) => marks.mark(this.#context).then(() => result));
-    return this.#track(marked, {});
   }
 
   #track<Result>(call: Promise<Result>, { signal }: SendOptions): Promise<Result> {

@@ -246,8 +246,8 @@ function warnOfRetention({ runtime, group, topic: { name } }: QueueContext): voi
   warnUser(
     runtime,
     { group, topic: name },
-    `Only the default retention waits for the unfinished jobs of topic "${name}", because this ` +
-      `user lacks AlterConfigs on it. The topic's owner can make any retention.ms wait with: ` +
+    `Retention does not wait for the unfinished jobs of topic "${name}", because this user ` +
+      `lacks AlterConfigs on it. The topic's owner can make it wait with: ` +
       cli("config set", [{ group, append: true }, `${topicsKey}=${name}`]),
   );
 }

@@ -35,28 +35,6 @@ test("a worker finishes a backlog that is older than retention.ms", async () => 
   expect(await jobs.counts()).toMatchObject({ ready: 0, dead: 0, expired: 0 });
 });
 
-test("add marks its topic until a worker of any group takes over", async () => {
-  const settings = {
-    "offsets.topic.num.partitions": "1",
-    "log.retention.check.interval.ms": "100",
-  };
-  await using cluster = await startCluster({ brokers: 1, settings });
-  await using client = new Client({ bootstrap: cluster.bootstrap });
-  const admin = client.admin();
-  await admin.createTopics([{ name: "emails", partitions: 1 }]);
-  const mark = async () => {
-    const [group] = await admin.describeConfigs([{ type: "group", name: "emails.queue:added" }]);
-    return group?.entries.find(({ key }) => key === "sordini.share.queue.topics")?.value;
-  };
-  await client.queue("emails").add({ value: "welcome" });
-  await expect.poll(mark).toBe("reader:emails");
-  const mailer = client.queue("emails", { group: "mailer" });
-  const running = mailer.run(() => undefined);
-  await expect.poll(mark, { timeout: 20_000 }).toBe("");
-  await mailer.close();
-  await running;
-});
-
 test("dead letters get the default replicas, even if the queue's topic has fewer", async () => {
   const settings = { "offsets.topic.num.partitions": "1" };
   await using cluster = await startCluster({ brokers: 3, settings });

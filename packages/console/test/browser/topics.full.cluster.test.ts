@@ -139,6 +139,9 @@ function testTopicChanges(fixture: ConsoleFixture): void {
   test("a config is edited and reset", async () => {
     await createTopic(fixture, "tuned");
     const page = await fixture.open("/ui/topics/tuned/configs");
+    await expect
+      .poll(() => rowsOf(page, "Configs"))
+      .toContainEqual(expect.stringMatching(/^retention.ms .* 604800000 7 to 37 days Default$/));
     const dialog = await openDialog(page, "Edit retention.ms");
     await dialog.getByLabel("New value").fill("soon");
     await dialog.getByRole("button", { name: "Save" }).click();

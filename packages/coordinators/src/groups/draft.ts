@@ -1,10 +1,8 @@
 import { assert, type Failure, type Millis, type Rng, type Portion } from "@sordini/base";
 import type { ClusterEvent, TransactionRef } from "@sordini/model";
 import type { Image as ClusterImage } from "@sordini/metadata";
-import type { ActivityFields } from "./activity.ts";
 import type { CallId, GroupReply } from "./commands.ts";
 import type { ConsumerGroup } from "./consumer/group.ts";
-import { activityAfterChange } from "./group-activity.ts";
 import {
   type ClassicGroup,
   classicGroupOf,
@@ -152,11 +150,6 @@ export class Draft {
    */
   get lastGeneration(): number {
     return Math.max(this.#initialGeneration, this.#generation);
-  }
-
-  /** The activity to store when the members change. It survives a change of the group's type. */
-  get activity(): ActivityFields {
-    return activityAfterChange(this.#before.image.groups.get(this.groupId), this.context.wallMs);
   }
 
   /** Whether the group has members of any protocol. */

@@ -1,6 +1,5 @@
 import type { Millis } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
-import type { Activity } from "./activity.ts";
 import type { CommittedOffset } from "./committed-offset.ts";
 import type { ConsumerGroup } from "./consumer/group.ts";
 import type { BytesByGroup } from "./footprint.ts";
@@ -40,8 +39,6 @@ export interface ClassicGroup {
   readonly leader: string | null;
   /** The wall-clock time at which the group became stable or empty, or -1 before the assignment. */
   readonly settledAt: Millis;
-  /** When the group has had members, or null if its record does not say. */
-  readonly activity: Activity | null;
   /** The members, sorted by id. */
   readonly members: ReadonlyMap<string, ClassicMember>;
   /** Index: the sum of the members' footprints. */

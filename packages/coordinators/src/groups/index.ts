@@ -1,4 +1,3 @@
-export { type Activity, noActivity } from "./activity.ts";
 export * from "./admin/describe.ts";
 export * from "./admin/describe-consumer-group.ts";
 export * from "./assignment.ts";
@@ -14,7 +13,6 @@ export * from "./consumer/group.ts";
 export { hasUpdate } from "./consumer/reconcile.ts";
 export * from "./consumer/subscribed.ts";
 export type { Plan, PlanContext, TopicPatterns, TopicVisibility } from "./draft.ts";
-export { activityOf } from "./group-activity.ts";
 export * from "./image.ts";
 export * from "./limits.ts";
 export * from "./log/records.ts";
@@ -34,4 +32,4 @@ export { shareGroupsOfDeletedTopics } from "./share/cleanup.ts";
 export type * from "./share/commands.ts";
 export * from "./share/describe.ts";
 export type * from "./share/group.ts";
-export { isAddedLater, isValidPage, progressAt, shareStateOf } from "./share/group.ts";
+export { isValidPage, progressAt, shareStateOf } from "./share/group.ts";

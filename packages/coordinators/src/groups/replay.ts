@@ -2,7 +2,6 @@ import { assert } from "@sordini/base";
 import type { TransactionMarker } from "@sordini/model";
 import { PersistentMap } from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
-import { decodeActivity } from "./activity.ts";
 import type { CommittedOffset } from "./committed-offset.ts";
 import { replayConsumerGroup } from "./consumer/replay.ts";
 import { addBytes, footprintOf, footprintOfOffset } from "./footprint.ts";
@@ -193,7 +192,6 @@ function toClassicGroup(value: NonNullable<RecordOf<"groupMetadata">["value"]>):
     protocol,
     leader,
     settledAt: currentStateTimestamp,
-    activity: decodeActivity(value),
     members: new Map(members.map((member) => [member.memberId, member])),
     memberBytes: members.reduce((sum, member) => sum + footprintOf(member), 0),
   };

@@ -5,7 +5,6 @@ import {
   emptyState,
   type GroupCommand,
   groupIdsOf,
-  noActivity,
   plan,
   replay,
   rebuild,
@@ -41,7 +40,6 @@ function stateWith({ groups, members }: { groups: number; members: number }) {
       protocol: "range",
       leader: "m0",
       currentStateTimestamp: 0,
-      ...noActivity,
       members: Array.from({ length: members }, (_, i) => ({
         memberId: `m${i}`,
         groupInstanceId: null,
@@ -100,7 +98,7 @@ function consumerStateWith(members: number) {
   let image = replay(emptyImage, {
     kind: "consumerGroupMetadata",
     key,
-    value: { epoch: 1, ...noActivity },
+    value: { epoch: 1 },
   });
   const member = {
     instanceId: null,

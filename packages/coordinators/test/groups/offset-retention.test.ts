@@ -14,7 +14,7 @@ const unset: RecordRetention = {
   cleanupPolicy: "delete",
   retentionMs: 7 * dayMs,
   segmentMs: 7 * dayMs,
-  isChosen: false,
+  surplusMs: 30 * dayMs,
 };
 
 /** The records of `flights` have the default retention, and `trains` is compacted. */
@@ -33,9 +33,9 @@ const protocols = [
 
 test.each<[Partial<RecordRetention>, number]>([
   [{}, 74],
-  [{ isChosen: true }, 44],
-  [{ isChosen: true, retentionMs: 365 * dayMs, segmentMs: dayMs }, 396],
-  [{ isChosen: true, retentionMs: -1 }, Infinity],
+  [{ surplusMs: 0 }, 44],
+  [{ surplusMs: 0, retentionMs: 365 * dayMs, segmentMs: dayMs }, 396],
+  [{ surplusMs: 0, retentionMs: -1 }, Infinity],
   [{ cleanupPolicy: "compact" }, Infinity],
   [{ cleanupPolicy: "compact,delete" }, Infinity],
   [{ cleanupPolicy: "none" }, Infinity],

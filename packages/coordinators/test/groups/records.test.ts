@@ -1,19 +1,18 @@
 import { MalformedError } from "@sordini/base";
 import { zeroUuid } from "@sordini/wire";
+import { data, int32, int64 } from "@sordini/wire/data";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   type CoordinatorRecord,
   decodeRecord,
   encodeRecord,
-  noActivity,
   type RecordOf,
 } from "../../src/groups/index.ts";
 
 const text = fc.string({ unit: "binary", maxLength: 20 });
 const bytes = fc.uint8Array({ maxLength: 30 });
 const timeout = fc.nat();
-const activity = { firstMemberTimestamp: fc.maxSafeNat(), lastMemberTimestamp: fc.maxSafeNat() };
 
 const offsetCommit: fc.Arbitrary<RecordOf<"offsetCommit">> = fc.record({
   kind: fc.constant("offsetCommit" as const),
@@ -48,7 +47,6 @@ const groupMetadata: fc.Arbitrary<RecordOf<"groupMetadata">> = fc.record({
       protocol: fc.option(text),
       leader: fc.option(text),
       currentStateTimestamp: fc.maxSafeInteger(),
-      ...activity,
       members: fc.array(
         fc.record({
           memberId: text,
@@ -86,7 +84,7 @@ const consumerGroup: fc.Arbitrary<CoordinatorRecord> = fc.oneof(
   fc.record({
     kind: fc.constant("consumerGroupMetadata" as const),
     key: fc.record({ groupId: text }),
-    value: fc.option(fc.record({ epoch, ...activity })),
+    value: fc.option(fc.record({ epoch })),
   }),
   fc.record({
     kind: fc.constant("consumerGroupMemberMetadata" as const),
@@ -206,7 +204,6 @@ const known: [name: string, record: CoordinatorRecord, hex: readonly [string, st
         protocol: "r",
         leader: null,
         currentStateTimestamp: 9,
-        ...noActivity,
         members: [
           {
             memberId: "m",
@@ -296,4 +293,16 @@ describe("decoding rejects a record from a newer version", () => {
     const unknown = Uint8Array.of(0, 99, 0, 0);
     expect(() => decodeRecord({ key: unknown, value: null })).toThrow("record type 99");
   });
+});
+
+test("the tags in which 1.0.0-rc.5 stored a group's first and last member are skipped", () => {
+  const fields = { epoch: int32(), firstMemberTimestamp: int64({ tag: 10_000, default: -1 }) };
+  const released = data({ name: "Value", versions: [0, 0], flexibleSince: 0, fields });
+  const record = {
+    kind: "consumerGroupMetadata",
+    key: { groupId: "g" },
+    value: { epoch: 7 },
+  } as const;
+  const value = released.encode({ epoch: 7, firstMemberTimestamp: 10 }, 0);
+  expect(decodeRecord({ ...encodeRecord(record), value })).toEqual(record);
 });

@@ -1,5 +1,4 @@
 import { bounded, entriesPerRequestMax, type Failure, failure, type TopicId } from "@sordini/base";
-import { addedJobsGroup, queueTopicsKey } from "@sordini/model";
 import { type AuditedChange } from "../audited-changes.ts";
 import {
   clusterResource,
@@ -8,7 +7,7 @@ import {
   splitItems,
   topicResource,
 } from "../authorization.ts";
-import { configsOf, type Image, topicById, topicByName, type TopicImage } from "../image.ts";
+import { type Image, topicById, topicByName, type TopicImage } from "../image.ts";
 import { partitionsPerPlanMax } from "../limits.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { list, text } from "../command-schemas.ts";
@@ -127,17 +126,9 @@ function planDeleteTopics(
     }
     partitions += size;
     draft.add({ kind: "topicRemoved", v: 1, topicId: topic.topicId });
-    removeQueueMark(draft, topic.name);
     return { name: topic.name, topicId: topic.topicId };
   });
   return draft.plan({ kind: "deleteTopics", topics });
-}
-
-/** The mark of added jobs would otherwise stay for ever, and hold a new topic of the same name. */
-function removeQueueMark(draft: Draft, topic: string): void {
-  const resource = { type: "group", name: addedJobsGroup(topic) } as const;
-  if (!configsOf(draft.image, resource).has(queueTopicsKey)) return;
-  draft.add({ kind: "configSet", v: 1, resource, key: queueTopicsKey, value: null });
 }
 
 function unknownTopic({ name, topicId }: TopicReference): Failure {

@@ -136,8 +136,6 @@ export const calls = {
   },
   /** Lists a topic's repeating jobs, and the queues that delay its retention. */
   describeTopicQueues: { request: v.object({ topic: text }), response: json<TopicQueues>() },
-  /** Makes the default retention wait for a topic's first worker. It needs Write on the topic. */
-  markQueueTopic: { request: v.object({ topic: text }), response: json<NoFields>() },
   /** Returns the prefix that the broker demands of dead-letter topics. It needs no permission. */
   findDeadLetterPrefix: { request: noFields, response: json<{ prefix: string }>() },
   /** Collects one page of events from each broker and controller. */

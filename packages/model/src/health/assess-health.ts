@@ -68,7 +68,7 @@ export function assessHealth(
     ...checkBackups(reports),
     ...checkSchedules(reports),
     ...checkQueues(facts.queues ?? []),
-    ...checkReaders(reports),
+    ...checkReaders(facts),
     ...checkApps(facts),
   ].sort((a, b) => findingOrder.indexOf(a.code) - findingOrder.indexOf(b.code));
   const skipped = [...skippedForSource(source), ...skippedOnBrokers(brokers)];

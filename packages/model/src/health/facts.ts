@@ -73,6 +73,11 @@ export interface FeatureFacts {
   /** The Streams apps that could be checked and that the caller may describe, of `appCount`. */
   readonly apps?: readonly AppFacts[];
   readonly appCount?: number;
+  /**
+   * The groups and the dead letters whose unread records the default retention may soon delete, or
+   * has deleted. Each counts once for each partition.
+   */
+  readonly unread?: { readonly expiring: Sample; readonly deleted: Sample };
 }
 
 /** Where the metadata in the facts came from, and so how far it can be trusted. */
@@ -157,16 +162,6 @@ export interface BrokerReport extends ConfigReport {
   readonly queueCount?: number;
   /** The topics for which the broker has a scheduled record over `scheduleOverdueMs` late. */
   readonly overdueSchedules?: Sample;
-  readonly slowReaders?: readonly ReaderFacts[];
-}
-
-/**
- * The groups and queues that are behind the default retention, counted once for each partition that
- * the broker leads. Retention is "waiting" for them, will stop soon ("expiring"), or has "deleted"
- * their unread records.
- */
-export interface ReaderFacts extends Sample {
-  readonly state: "waiting" | "expiring" | "deleted";
 }
 
 export interface DirectoryFacts {

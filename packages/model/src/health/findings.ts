@@ -65,7 +65,6 @@ const ofApplications = {
   "apps-blocked": "warning",
   "apps-dropping-records": "warning",
   "jobs-expired": "info",
-  "retention-waiting": "info",
   "queues-without-workers": "info",
   "apps-failing": "info",
   "apps-skipping-records": "info",

@@ -1,35 +1,24 @@
-import type { BrokerReport, ReaderFacts } from "./facts.ts";
+import type { FeatureFacts } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
-import { listed, merged } from "./wording.ts";
+import { listed } from "./wording.ts";
 
-const release =
-  "If the group no longer reads the topic, delete the group or its offsets. " +
-  "A topic with its own `retention.ms` waits for no consumer group.";
-
-/** Finds the groups and queues that are behind the default retention. */
-export function checkReaders(reports: readonly BrokerReport[]): Finding[] {
-  const all = reports.flatMap(({ slowReaders = [] }) => slowReaders);
-  const inState = (wanted: ReaderFacts["state"]) =>
-    merged(all.filter(({ state }) => state === wanted));
-  const waiting = inState("waiting");
-  const expiring = inState("expiring");
-  const deleted = inState("deleted");
+/** Finds the groups and the dead letters whose records the default retention deletes unread. */
+export function checkReaders({ unread }: FeatureFacts): Finding[] {
+  if (unread === undefined) return [];
+  const { expiring, deleted } = unread;
   return [
     ...finding("unread-records-deleted", deleted, {
-      message: `Records were deleted before a group had read them: ${listed(deleted)}`,
+      message: `Records were deleted before they were read: ${listed(deleted)}`,
       advice:
-        "Send these records again if the group needs them. " +
-        "This finding ends when the group moves on, or when you reset or delete its offsets.",
+        "Send these records again if they are needed. For a group, this finding ends when it moves " +
+        "on, or when you reset or delete its offsets. For dead letters, it ends after seven days.",
     }),
     ...finding("unread-records-expiring", expiring, {
-      message: `Retention will soon stop waiting for unread records: ${listed(expiring)}`,
+      message: `Retention may soon delete records that have not been read: ${listed(expiring)}`,
       advice:
-        "Start or repair the consumer, or raise the topic's `retention.ms`. Retention waits for " +
-        `at most 30 days, and only while every replica's disk is below 70%. ${release}`,
-    }),
-    ...finding("retention-waiting", waiting, {
-      message: `Retention keeps expired records that have not been read: ${listed(waiting)}`,
-      advice: `Start or repair the consumer. ${release}`,
+        "Start or repair the consumer, redrive the dead letters, or raise the topic's " +
+        "`retention.ms`. The default retention keeps records for 37 days, but only for seven " +
+        "once a disk is 70% full. If a group no longer reads the topic, delete it or its offsets.",
     }),
   ];
 }

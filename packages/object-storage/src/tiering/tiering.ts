@@ -2,6 +2,7 @@ import type { Failure, Millis, Offset, Timer } from "@sordini/base";
 import {
   type ClusterClock,
   delaysOf,
+  expiryWarningMs,
   heldLogStart,
   isEndStalled,
   type LeaderReplica,
@@ -310,15 +311,22 @@ export class Tiering {
       return pauses.note(partition, "retention", null);
     }
     const from = leader.logStart;
-    let start = await this.#expiredEnd(copy, log, 0);
-    const { holds, onExpired } = this.#holds.get(partition) ?? noHolds;
-    onExpired?.(start);
-    if (start > from) {
-      const overdue = new Map<Millis, Offset>();
-      for (const ms of delaysOf(holds)) overdue.set(ms, await this.#expiredEnd(copy, log, ms));
-      start = heldLogStart(holds, { expired: start, overdue });
+    const { surplusMs } = partition.config;
+    const { holds, onExpiring, releasedEnd } = this.#holds.get(partition) ?? noHolds;
+    if (surplusMs > 0) {
+      await onExpiring?.(await this.#expiredEnd(copy, log, surplusMs - expiryWarningMs));
     }
-    if (!acceptsDeletions(copy) || start <= leader.logStart) return;
+    const ends = new Map<Millis, Offset>();
+    for (const delayMs of delaysOf(holds)) {
+      const end = await this.#expiredEnd(copy, log, surplusMs + delayMs);
+      ends.set(delayMs, end);
+      // A longer delay cannot expire more.
+      if (delayMs === 0 && end <= from) break;
+    }
+    if (!acceptsDeletions(copy)) return;
+    const held = heldLogStart(holds, (delayMs) => ends.get(delayMs) ?? from);
+    const start = Math.max(held, releasedEnd?.() ?? 0);
+    if (start <= leader.logStart) return;
     const unpinned = partition.pins.announceDeletion(start);
     if (unpinned !== null && !isEndStalled(leader)) await unpinned;
     // An operator may have raised the retention while the store was slow.
@@ -346,7 +354,7 @@ export class Tiering {
       for await (const end of expiredEnds(objects, pointer, limits)) start = Math.max(start, end);
       return null;
     });
-    if (failed || delayMs === 0)
+    if (failed || delayMs === partition.config.surplusMs)
       pauses.note(partition, "retention", failed ? failed.message : null);
     if (!acceptsDeletions(copy)) return leader.logStart;
     // Remote records can have later timestamps than local ones, but they only add to the size.

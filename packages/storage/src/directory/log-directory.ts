@@ -175,6 +175,10 @@ export class DiskLogDirectory implements LogDirectory {
     return this.#shared.commits.outage;
   }
 
+  get isOutOfSpace(): boolean {
+    return this.#shared.commits.isOutOfSpace;
+  }
+
   async space(): Promise<DiskSpace | null> {
     return this.outage === "failed" ? null : diskSpaceOf(this.#shared.files, this.path);
   }

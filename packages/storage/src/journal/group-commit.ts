@@ -69,6 +69,7 @@ export class GroupCommit<Log extends CommittedLog> {
   #bytesSinceCheckpoint = 0;
   #wantsCheckpoint = false;
   #outage: Outage | null = null;
+  #isOutOfSpace = false;
   /** The error for all further operations, once the directory has failed or was closed. */
   #refusal: DirectoryOfflineError | undefined;
 
@@ -178,6 +179,10 @@ export class GroupCommit<Log extends CommittedLog> {
     }
   }
 
+  get isOutOfSpace(): boolean {
+    return this.#isOutOfSpace;
+  }
+
   get outage(): Outage | null {
     return this.#outage;
   }
@@ -192,6 +197,7 @@ export class GroupCommit<Log extends CommittedLog> {
     const isWorse = this.#outage === "exhausted" && !isExhaustion(error);
     if (!isFirst && !isWorse) return;
     this.#outage = outageOf(error);
+    this.#isOutOfSpace = error.code === "ENOSPC";
     if (isFirst) this.#refuse(`the log directory is offline: ${error.message}`);
     this.#events.onOffline(error.message);
   }

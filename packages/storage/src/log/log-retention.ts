@@ -1,6 +1,6 @@
-import { assert, type Offset } from "@sordini/base";
+import { assert, type Millis, type Offset } from "@sordini/base";
 import type { RetentionOptions } from "../retention-options.ts";
-import type { PartitionLog } from "../types.ts";
+import type { ExpiredSegment, PartitionLog } from "../types.ts";
 import { recordLogStart } from "./deletion-files.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
@@ -31,13 +31,32 @@ export class LogRetention {
 
   /** See `PartitionLog.sealExpired`. */
   sealExpired(highWatermark: Offset, options: RetentionOptions): Offset {
+    const { segments, logStart } = this.#contents;
+    const start = this.#expiredEnd(highWatermark, options);
+    if (start <= logStart) return logStart;
+    if (start > segments.active.baseOffset) segments.roll();
+    return start;
+  }
+
+  /** See `PartitionLog.expiredSegments`. */
+  expiredSegments(nowMs: Millis): readonly ExpiredSegment[] {
+    const { segments, logStart, logEnd } = this.#contents;
+    const start = this.#expiredEnd(logEnd, { nowMs });
+    if (start <= logStart) return [];
+    const { all } = segments;
+    return all
+      .map(({ sizeBytes }, index) => ({ end: all[index + 1]?.baseOffset ?? logEnd, sizeBytes }))
+      .filter(({ end, sizeBytes }) => end <= start && sizeBytes > 0);
+  }
+
+  #expiredEnd(highWatermark: Offset, options: RetentionOptions): Offset {
     const { nowMs = this.#shared.clock.wallMs(), limits, isEndStalled } = options;
-    const { segments, logStart, logEnd, writtenEnd } = this.#contents;
+    const { segments, logEnd, writtenEnd } = this.#contents;
     const config = limits ?? this.#contents.config;
     const lostBytes = this.#shared.commits.online
       ? 0
       : segments.all.reduce((sum, each) => sum + each.sizeBytes - each.writtenBytes, 0);
-    const start = retentionStart(segments.all, {
+    return retentionStart(segments.all, {
       config,
       logEnd,
       end: Math.min(highWatermark, writtenEnd),
@@ -46,9 +65,6 @@ export class LogRetention {
       lostBytes,
       nowMs,
     });
-    if (start <= logStart) return logStart;
-    if (start > segments.active.baseOffset) segments.roll();
-    return start;
   }
 
   /** See `PartitionLog.raiseLogStart`. */

@@ -11,6 +11,7 @@ import type {
   CleaningReport,
   CleaningScope,
   DirtyPart,
+  ExpiredSegment,
   LogConfig,
   LogId,
   LogSnapshot,
@@ -263,6 +264,10 @@ export class SegmentedLog implements PartitionLog {
   sealExpired(highWatermark: Offset, options = {}): Offset {
     if (this.#truncator.isTruncating) return this.logStart;
     return this.#retention.sealExpired(highWatermark, options);
+  }
+
+  expiredSegments(nowMs: Millis): readonly ExpiredSegment[] {
+    return this.#retention.expiredSegments(nowMs);
   }
 
   get tombstones(): TombstoneSummary | null {

@@ -92,7 +92,6 @@ const methods: Record<CallName, Variant | Variant[]> = {
     letter: { topic: targets.topic, partition: 0, offset: 0 },
   })),
   describeTopicQueues: reads([onTopic("describeConfigs")], ({ topic }) => ({ topic })),
-  markQueueTopic: reads([onTopic("write")], ({ topic }) => ({ topic })),
   findDeadLetterPrefix: reads([], () => ({})),
   listEvents: describesCluster({
     nodeIds: [1],

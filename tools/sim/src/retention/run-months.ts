@@ -1,23 +1,33 @@
-import { assert, isFailure, type Millis, type NodeId, type Offset } from "@sordini/base";
+import { assert, crc32c, isFailure, type Millis, type NodeId } from "@sordini/base";
 import { type PartitionState, remotePointerOf, topicByName } from "@sordini/metadata";
+import { BatchBuilder } from "@sordini/records";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
-import { WaitingModel, type WaitingTopic, waitingTopics } from "../checkers/waiting-retention.ts";
+import {
+  type LogStarts,
+  recordsPerRound,
+  type RetainedTopic,
+  retainedTopics,
+  RetentionModel,
+} from "../checkers/default-retention.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { DisasterRun } from "../disasters/disaster-run.ts";
 import { callerNamed } from "../workload/cluster-client.ts";
-import { GroupClient } from "../workload/groups/group-client.ts";
-import { batchOf } from "../workload/load-batches.ts";
-import { visit } from "./visits.ts";
+import { GroupClient, nonMember } from "../workload/groups/group-client.ts";
 
-// In these runs, all clocks jump by days between the rounds. Groups come and go, disks fill, and
-// brokers fail. Retention must delete exactly what `WaitingModel` predicts (I113).
+// In these runs, all clocks jump by days between the rounds. Groups fall behind, disks fill, and
+// brokers fail. Retention must delete exactly what `RetentionModel` predicts (I113).
 
 const dayMs = 86_400_000;
 const rounds = 8;
-const groupIds = ["billing", "mailer"];
+const groupIds = ["audit", "billing", "mailer"];
 const context = { caller: callerNamed("operator"), timeoutMs: 900 };
 /** Every leader checks its retention at least twice in this time. */
 const checksMs = 2_500;
+const diskBytes = 20_000_000;
+const markBytes = 0.7 * diskBytes;
+/** The smallest size of a round's records. They are up to twice as large. */
+const roundBytes = { large: 60_000, medium: 35_000, tiny: 20, jobs: 70_000, chosen: 20 };
+const faults = ["none", "one broker", "two brokers", "all nodes", "links"] as const;
 
 /** Starts the cluster and runs all rounds. Throws InvariantViolation. */
 export async function runMonths(cluster: SimCluster): Promise<void> {
@@ -25,19 +35,19 @@ export async function runMonths(cluster: SimCluster): Promise<void> {
   await months.start();
   for (let round = 0; round < rounds; round++) {
     await months.write();
-    await months.visitGroups();
-    await months.changeDisks();
+    await months.commitOffsets();
     await months.passDays();
-    await months.injectFault();
-    await months.checkOutcome();
+    await months.fillDisk();
   }
 }
 
 class Months {
   readonly #cluster: SimCluster;
   readonly #run: DisasterRun;
-  readonly #model = new WaitingModel();
-  readonly #diskUsed = new Map<NodeId, number>();
+  readonly #model = new RetentionModel();
+  /** The disk that another program has filled, and how much it has written there. */
+  #filled: { readonly nodeId: NodeId; readonly otherBytes: number } | null = null;
+  #wasAnyFilled = false;
 
   constructor(cluster: SimCluster) {
     this.#cluster = cluster;
@@ -45,13 +55,15 @@ class Months {
   }
 
   async start(): Promise<void> {
-    const { client, chance } = this.#run;
+    const { client } = this.#run;
     await this.#run.startNodes();
-    const tiered = { "remote.storage.enable": "true", "local.retention.bytes": "1" };
-    const topics = waitingTopics.map((name) => {
+    this.#sizeDisks();
+    const tiered = { "remote.storage.enable": "true" };
+    const topics = retainedTopics.map((name) => {
       const config = {
         // Each round has its own segment, so that the model need not know about segments.
         "segment.ms": "100",
+        "compression.type": "producer",
         ...(this.#cluster.shape.hasStore && tiered),
         ...(name === "chosen" && { "retention.ms": `${7 * dayMs}` }),
       };
@@ -60,26 +72,36 @@ class Months {
     });
     await this.#retry("the topics", async () => {
       await client.submit({ kind: "createTopics", topics, validateOnly: false }, 900);
-      return waitingTopics.every((name) => this.#cluster.image.topicIds.has(name));
+      return retainedTopics.every((name) => this.#cluster.image.topicIds.has(name));
     });
-    await this.#retry("the mark of the queue", async () => {
-      const broker = chance.pick(this.#cluster.brokerIds);
-      const result = await client.request(broker, "mark", ({ api }) =>
-        api.markQueueTopic({ topic: "jobs" }, context),
-      );
-      return result.outcome === "responded" && !isFailure(result.reply);
+    const groupId = "workers";
+    const resource = { type: "group", name: groupId } as const;
+    const changes = [{ resource, key: "sordini.share.queue.topics", value: "jobs" }];
+    const items = [{ topic: "jobs", partition: 0, offset: 0 }];
+    await this.#retry("the queue", async () => {
+      const group = new GroupClient(groupId, client);
+      if (!isDone(await group.submit({ kind: "alterShareOffsets", groupId, items }))) return false;
+      await client.submit({ kind: "alterConfigs", changes, validateOnly: false }, 900);
+      const brokers = this.#cluster.brokerIds.map((id) => this.#cluster.brokerAt(id));
+      return brokers.every((broker) => broker?.metadata.queueTopicsOf(groupId).length === 1);
     });
   }
 
-  /** Appends two records to each topic. The producer is idempotent, so it may retry. */
+  /** Appends one batch to each topic. The producer is idempotent, so it may retry. */
   async write(): Promise<void> {
-    const { client } = this.#run;
-    const offset = this.#model.recordDays.push(this.#model.day, this.#model.day) - 2;
-    const producer = { id: offset, epoch: 0, baseSequence: 0 };
-    for (const topic of waitingTopics) {
+    const { client, chance } = this.#run;
+    const bytes = { ...roundBytes };
+    const id = this.#model.rounds.push({ day: this.#model.day, bytes });
+    for (const topic of retainedTopics) {
+      const builder = new BatchBuilder({ bytesMax: 1 << 20 });
+      const value = "x".repeat(chance.between(bytes[topic], 2 * bytes[topic]) / recordsPerRound);
+      for (let i = 0; i < recordsPerRound; i++) {
+        builder.append({ value }, Math.floor(client.process.wallMs()));
+      }
+      const batches = builder.build({ crc32c, producer: { id, epoch: 0, baseSequence: 0 } });
+      bytes[topic] = batches.length;
       await this.#retry("a write", async () => {
         const { topicId, partition, leader, leaderEpoch } = this.#stateOf(topic);
-        const batches = batchOf([0, 1], { startMs: client.process.wallMs(), producer });
         const partitions = [{ topicId, partition, leaderEpoch, batches }];
         if (leader === -1) return false;
         const result = await client.request(leader, "produce", ({ api }) => {
@@ -91,38 +113,33 @@ class Months {
         return result.outcome === "responded" && !isFailure(result.reply);
       });
     }
-  }
-
-  /** Some groups get a member for a moment. Most of them make no progress. */
-  async visitGroups(): Promise<void> {
-    const { client, chance } = this.#run;
-    const model = this.#model;
-    const throwAway = chance.isHit(0.3) ? [`trial-${model.day}`] : [];
-    for (const groupId of [...groupIds.filter(() => chance.isHit(0.5)), ...throwAway]) {
-      const from = Math.max(model.groups.get(groupId)?.offset ?? 0, this.#logStartOf("default"));
-      const offset = Math.min(from + chance.pick([0, 0, 0, 2, 100]), model.recordDays.length);
-      model.visit(groupId, offset);
-      model.update();
-      const group = new GroupClient(groupId, client);
-      await this.#retry("a visit", () => visit(group, { topics: ["default", "chosen"], offset }));
-    }
-  }
-
-  async changeDisks(): Promise<void> {
-    const { chance } = this.#run;
-    for (const id of this.#cluster.brokerIds) {
-      this.#diskUsed.set(id, chance.isHit(0.06) ? 0.71 : chance.pick([0, 0.69]));
-    }
-    this.#model.isAnyDiskTight = Math.max(...this.#diskUsed.values()) > 0.7;
-    this.#model.update();
-    this.#applyDisks();
-    // The leaders must have seen the visits and the disks before more records expire.
+    // The leaders must have dated the records before the clocks jump.
     await this.#advance(checksMs);
   }
 
+  /** Some groups commit, and most of them make no progress. None of that may affect retention. */
+  async commitOffsets(): Promise<void> {
+    const { client, chance } = this.#run;
+    const model = this.#model;
+    for (const groupId of groupIds.filter(() => chance.isHit(0.5))) {
+      const from = Math.max(model.groups.get(groupId) ?? 0, this.#logStarts().medium);
+      const offset = Math.min(from + chance.pick([0, 0, 0, 2, 100]), model.endOfRecordsAged(0));
+      model.groups.set(groupId, offset);
+      const offsets = ["medium", "chosen"].map((topic) => {
+        return { topic, partition: 0, offset, leaderEpoch: -1, metadata: "" };
+      });
+      const commit = { groupId, ...nonMember, instanceId: null, retentionMs: -1, offsets };
+      const group = new GroupClient(groupId, client);
+      await this.#retry("a commit", async () =>
+        isDone(await group.submit({ kind: "commitOffsets", ...commit })),
+      );
+    }
+  }
+
+  /** No disk is 70% full meanwhile, so only age may delete records, whichever brokers are down. */
   async passDays(): Promise<void> {
-    this.#model.day += this.#run.chance.pick([1, 1, 3, 6, 7, 8, 15, 29, 30]);
-    this.#model.update();
+    const model = this.#model;
+    model.day += this.#run.chance.pick([1, 3, 6, 7, 7, 8, 15, 29, 30]);
     const clock = { rate: 1, wallOffsetMs: this.#model.day * dayMs };
     this.#run.client.process.clock = clock;
     for (const node of this.#cluster.machines.values()) {
@@ -130,12 +147,52 @@ class Months {
       if (node.process !== null) node.process.clock = clock;
     }
     await this.#advance(this.#run.chance.pick([0, 1_000]));
+    await this.#injectFault(this.#run.chance.pick(faults));
+    await this.#expect(async () => {
+      const starts = this.#logStarts();
+      const late = retainedTopics.find((topic) => starts[topic] < model.startOf(topic));
+      return late ? `topic ${late} still starts at ${starts[late]}` : this.#checkNamed();
+    });
   }
 
-  async injectFault(): Promise<void> {
+  /** Fills one disk to just below or above the mark, and frees it once the brokers have reacted. */
+  async fillDisk(): Promise<void> {
+    const { chance } = this.#run;
+    const model = this.#model;
+    const nodeId = chance.pick(this.#cluster.brokerIds);
+    // The leaders must know their releasable records, or the order of deletions is not certain.
+    await this.#advance(checksMs);
+    const excessBytes = chance.pick([-30_000, 30_000, 30_000, 150_000, 400_000, 3_000_000]);
+    const isTight = excessBytes > 0 && !this.#cluster.shape.hasStore;
+    const held = retainedTopics.filter((topic) => this.#stateOf(topic).replicas.includes(nodeId));
+    const disk = { topics: isTight ? held : [], excessBytes };
+    const wanted = model.startsAfterRelief(this.#logStarts(), disk);
+    // Other partitions stand in for those of an unreachable leader, so a fault changes the order.
+    const fault = chance.isHit(0.3) ? chance.pick(faults) : "none";
+    for (const topic of disk.topics) {
+      model.allow(topic, fault === "none" ? wanted[topic] : model.startUnderPressureOf(topic));
+    }
+    this.#filled = { nodeId, otherBytes: markBytes + excessBytes - this.#logBytesOn(nodeId) };
+    this.#wasAnyFilled = true;
+    await this.#injectFault(fault);
+    await this.#expect(async () => {
+      const starts = this.#logStarts();
+      const left = { ...disk, excessBytes: this.#usedBytesOn(nodeId) - markBytes };
+      const due = model.startsAfterRelief(starts, left);
+      const late = retainedTopics.find((topic) => starts[topic] < due[topic]);
+      return late
+        ? `a disk that is ${left.excessBytes} bytes over the mark keeps the surplus of topic ${late}`
+        : this.#checkOffloaded();
+    });
+    const isRelieved = isTight && this.#usedBytesOn(nodeId) <= markBytes;
+    if (isRelieved) this.#cluster.counts.add("disks that their surplus has relieved");
+    this.#filled = null;
+    await this.#advance(checksMs);
+  }
+
+  async #injectFault(fault: (typeof faults)[number]): Promise<void> {
     const { chance } = this.#run;
     const { brokerIds, network, machines, counts } = this.#cluster;
-    const fault = chance.pick(["none", "one broker", "two brokers", "all nodes", "links"] as const);
     counts.add(`retention while down: ${fault}`);
     const victim = chance.pick(brokerIds);
     const others = brokerIds.filter((id) => id !== victim);
@@ -146,7 +203,7 @@ class Months {
     await this.#advance(fault === "links" ? 3 * checksMs : checksMs);
     network.unblockAll();
     for (const node of machines.values()) node.start();
-    this.#applyDisks();
+    this.#sizeDisks();
     await this.#run.until("complete ISRs", () => {
       const topics = [...this.#cluster.image.topics.values()];
       const states = topics.flatMap(({ partitions }) => [...partitions.values()]);
@@ -155,53 +212,55 @@ class Months {
     });
   }
 
-  /** Waits for the deletions that are due, and then for health to name the right groups. */
-  async checkOutcome(): Promise<void> {
-    const deadlineMs = this.#cluster.nowMs + 10 * checksMs;
+  /** Waits until `findProblem` resolves to null. */
+  async #expect(findProblem: () => Promise<string | null>): Promise<void> {
+    const deadlineMs = this.#cluster.nowMs + 20 * checksMs;
     for (;;) {
       await this.#advance(checksMs / 2);
-      const problem = this.#checkDeleted() ?? (await this.#checkNamed());
+      const problem = await findProblem();
       if (problem === null) return;
       if (this.#cluster.nowMs < deadlineMs) continue;
       throw new InvariantViolation("I113", `on day ${this.#model.day}, ${problem}`);
     }
   }
 
-  #checkDeleted(): string | null {
-    for (const topic of waitingTopics) {
-      const [start, wanted] = [this.#logStartOf(topic), this.#model.startOf(topic)];
-      if (start < wanted) return `topic ${topic} still starts at ${start} instead of ${wanted}`;
-    }
-    return null;
+  /** A tiered topic has its surplus only in the object store. */
+  #checkOffloaded(): string | null {
+    if (!this.#cluster.shape.hasStore) return null;
+    const state = this.#stateOf("large");
+    const localStart = this.#cluster.node(state.leader).logDirectory?.get(state)?.logStart ?? 0;
+    return localStart < this.#model.endOfRecordsAged(7)
+      ? "a tiered topic has a local surplus"
+      : null;
   }
 
   async #checkNamed(): Promise<string | null> {
-    const { client } = this.#run;
-    const { leader } = this.#stateOf("default");
-    if (leader === -1) return "the topic has no leader";
-    const call = client.request(leader, "health", ({ api }) =>
-      api.describeBrokerHealth({}, context),
-    );
-    const result = await this.#run.complete("the health report", call);
-    if (result.outcome !== "responded" || isFailure(result.reply)) return "health has no report";
-    const { slowReaders = [] } = result.reply;
-    const named = (isPassed: boolean) =>
-      slowReaders
-        .filter(({ state }) => (state === "deleted") === isPassed)
-        .flatMap(({ examples }) => examples)
-        .flatMap((example) => /^group "(.*)" in /.exec(example)?.[1] ?? [])
+    const broker = this.#cluster.brokerAt(this.#cluster.brokerIds[0] as NodeId);
+    if (broker === undefined || broker === null) return "the first broker is down";
+    const findings = await this.#run.complete("the health check", broker.checkHealth());
+    const named = (wanted: string) =>
+      findings
+        .flatMap(({ code, examples }) => (code === wanted ? examples : []))
+        .flatMap((example) => /^group "(.*)" in (?:medium|chosen)/.exec(example)?.[1] ?? [])
         .sort();
-    const found = JSON.stringify({ holding: named(false), passed: named(true) });
-    const expected = this.#model.namedGroups(this.#logStartOf("default"));
-    this.#cluster.counts.add("groups that hold records", expected.holding.length);
-    this.#cluster.counts.add("groups that retention has passed", expected.passed.length);
-    const wanted = JSON.stringify(expected);
-    return found === wanted ? null : `health names ${found} instead of ${wanted}`;
+    const model = this.#model;
+    const start = this.#logStarts().medium;
+    const [deleted, expiring] = [named("unread-records-deleted"), named("unread-records-expiring")];
+    // For an hour after a disk was filling, health may warn of everything that it could cost.
+    const ages = this.#wasAnyFilled ? [30, 6] : [30];
+    const allowed = ages.map((days) => model.groupsBetween(start, model.endOfRecordsAged(days)));
+    this.#cluster.counts.add("groups that retention is about to pass", expiring.length);
+    this.#cluster.counts.add("groups that retention has passed", deleted.length);
+    const isRight =
+      deleted.join() === model.groupsBetween(0, start).join() &&
+      allowed.some((groups) => expiring.join() === groups.join());
+    return isRight ? null : `health names ${JSON.stringify({ deleted, expiring })}`;
   }
 
   async #advance(forMs: Millis): Promise<void> {
     await this.#run.advance(forMs);
-    for (const topic of waitingTopics) this.#model.checkKept(topic, this.#logStartOf(topic));
+    const starts = this.#logStarts();
+    for (const topic of retainedTopics) this.#model.checkKept(topic, starts[topic]);
   }
 
   async #retry(what: string, attempt: () => Promise<boolean>): Promise<void> {
@@ -211,24 +270,47 @@ class Months {
     await this.#run.complete(what, retry());
   }
 
-  #applyDisks(): void {
-    for (const [id, used] of this.#diskUsed) {
-      this.#cluster.node(id).disk.files.free = Math.floor((1 - used) * Number.MAX_SAFE_INTEGER);
+  /** A power loss replaces a node's files, so this must be repeated after each. */
+  #sizeDisks(): void {
+    for (const id of this.#cluster.brokerIds) {
+      const usedBytes = () => this.#usedBytesOn(id);
+      this.#cluster.node(id).disk.files.size = { totalBytes: diskBytes, usedBytes };
     }
   }
 
-  #stateOf(topic: WaitingTopic): PartitionState {
+  #usedBytesOn(nodeId: NodeId): number {
+    const otherBytes = this.#filled?.nodeId === nodeId ? this.#filled.otherBytes : diskBytes / 4;
+    return otherBytes + this.#logBytesOn(nodeId);
+  }
+
+  #logBytesOn(nodeId: NodeId): number {
+    const { logDirectory } = this.#cluster.node(nodeId);
+    const logs = retainedTopics.flatMap((topic) => {
+      const state = topicByName(this.#cluster.image, topic)?.partitions.get(0);
+      return (state && logDirectory?.get(state)) ?? [];
+    });
+    return logs.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  }
+
+  #stateOf(topic: RetainedTopic): PartitionState {
     const state = topicByName(this.#cluster.image, topic)?.partitions.get(0);
     assert(state !== undefined, "the topic must exist");
     return state;
   }
 
   /** Returns the start of both tiers, or the highest start among the running replicas. */
-  #logStartOf(topic: WaitingTopic): Offset {
-    const state = this.#stateOf(topic);
-    const pointer = remotePointerOf(this.#cluster.image, state);
-    if (pointer?.isTiered === true) return pointer.logStart;
-    const logs = state.replicas.map((id) => this.#cluster.node(id).logDirectory?.get(state));
-    return Math.max(...logs.map((log) => log?.logStart ?? 0));
+  #logStarts(): LogStarts {
+    const entries = retainedTopics.map((topic) => {
+      const state = this.#stateOf(topic);
+      const pointer = remotePointerOf(this.#cluster.image, state);
+      if (pointer?.isTiered === true) return [topic, pointer.logStart];
+      const logs = state.replicas.map((id) => this.#cluster.node(id).logDirectory?.get(state));
+      return [topic, Math.max(...logs.map((log) => log?.logStart ?? 0))];
+    });
+    return Object.fromEntries(entries) as LogStarts;
   }
+}
+
+function isDone(reply: object | null): boolean {
+  return reply !== null && !isFailure(reply);
 }

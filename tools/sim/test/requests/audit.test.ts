@@ -44,7 +44,6 @@ test("every operation is audited, unless it reads or is part of producing or con
       "initTransactions",
       "joinGroup",
       "leaveGroup",
-      "markQueueTopic",
       "openMemberSession",
       "openProducerSession",
       "produce",

@@ -36,6 +36,8 @@ export class MemoryFiles implements Files {
   onOperation: OperationHook | undefined;
   /** The value that `freeBytes` returns. It does not limit writes. */
   free = Number.MAX_SAFE_INTEGER;
+  /** Gives the disk a size, in place of `free`. It does not limit writes either. */
+  size: { readonly totalBytes: number; usedBytes(): number } | undefined;
 
   constructor(root: MemoryDirectory = new MemoryDirectory()) {
     this.#root = root;
@@ -191,14 +193,14 @@ export class MemoryFiles implements Files {
   async freeBytes(directory: string): Promise<number> {
     return this.#perform({ kind: "freeBytes", path: directory }, () => {
       this.#directory(directory);
-      return this.free;
+      return this.size ? this.size.totalBytes - this.size.usedBytes() : this.free;
     });
   }
 
-  /** This file system has no capacity, so it reports the largest value that `free` can have. */
+  /** Without a `size`, it reports the largest value that `free` can have. */
   async totalBytes(directory: string): Promise<number> {
     await this.freeBytes(directory);
-    return Number.MAX_SAFE_INTEGER;
+    return this.size?.totalBytes ?? Number.MAX_SAFE_INTEGER;
   }
 
   async reservedBytes(): Promise<number> {

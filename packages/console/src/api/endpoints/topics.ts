@@ -1,4 +1,5 @@
-import { mirrorSourceOf } from "@sordini/model";
+import type { ConfigEntry } from "@sordini/client";
+import { defaultRetentionText, hasDefaultRetention, mirrorSourceOf } from "@sordini/model";
 import { checkAddedPartitions, checkDeletedTopics } from "@sordini/streams/tools";
 import * as v from "valibot";
 import { readConfigs, setConfig, toConfigValue } from "../configs.ts";
@@ -75,9 +76,15 @@ export const topicEndpoints = {
     admin.listMoves({ partitions: [topic] }),
   ),
 
-  "topics.configs": query(ofTopic, ({ topic }, { admin }) =>
-    readConfigs(admin, { type: "topic", name: topic }),
-  ),
+  "topics.configs": query(ofTopic, async ({ topic }, { admin }) => {
+    const entries = await readConfigs(admin, { type: "topic", name: topic });
+    const isDefault = hasDefaultRetention(entries) && (await admin.isSordini());
+    return entries.map((entry): ConfigEntry & { readonly meaning?: string } =>
+      isDefault && entry.key === "retention.ms"
+        ? { ...entry, meaning: defaultRetentionText }
+        : entry,
+    );
+  }),
 
   "topics.mirrorOf": query(ofTopic, async ({ topic }, { admin }) =>
     mirrorSourceOf(await readConfigs(admin, { type: "topic", name: topic })),

@@ -40,7 +40,6 @@ export function writeGeneration(draft: Draft, change: GenerationChange): void {
         subscription: member.subscription,
         assignment: member.assignment,
       })),
-      ...draft.activity,
     },
   });
 }

@@ -20,7 +20,7 @@ export function beginEpoch(draft: Draft): void {
   const key = { groupId };
   const subscriptions = subscriptionsOf(draft, group);
   const topics = topicsOf(draft.context.cluster, subscriptions);
-  draft.add({ kind: "consumerGroupMetadata", key, value: { epoch, ...draft.activity } });
+  draft.add({ kind: "consumerGroupMetadata", key, value: { epoch } });
   if (!isSameTopics(group.topics, topics)) writeTopics(draft, topics);
   const targets = computeTargets(draft, group, subscriptions);
   for (const memberId of subscriptions.keys()) {

@@ -1,6 +1,5 @@
 import type { Millis, PartitionKey, TopicId } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
-import type { Activity } from "../activity.ts";
 import { type Assignment, noPartitions } from "../assignment.ts";
 import type { Protocol } from "../commands.ts";
 
@@ -17,8 +16,6 @@ export interface ConsumerGroup {
   readonly assignmentEpoch: number;
   /** The wall-clock time at which the target assignment was computed, or 0 if unknown. */
   readonly assignedAt: Millis;
-  /** When the group has had members, or null if its record does not say. */
-  readonly activity: Activity | null;
   /** The subscribed topics by name, as they were when the epoch began. */
   readonly topics: ReadonlyMap<string, SubscribedTopic>;
   readonly members: PersistentMap<string, ConsumerMember>;
@@ -85,7 +82,6 @@ export const emptyConsumerGroup: ConsumerGroup = {
   epoch: 0,
   assignmentEpoch: 0,
   assignedAt: 0,
-  activity: null,
   topics: new Map(),
   members: PersistentMap.empty(),
   targets: PersistentMap.empty(),

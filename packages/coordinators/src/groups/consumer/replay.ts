@@ -1,5 +1,4 @@
 import { assert, type PartitionKey, partitionKey, unreachable } from "@sordini/base";
-import { decodeActivity } from "../activity.ts";
 import { type Assignment, assignmentOf, keysOf, topicPartitionsOf } from "../assignment.ts";
 import { footprintOf } from "../footprint.ts";
 import type { RecordOf } from "../log/records.ts";
@@ -29,7 +28,7 @@ export function replayConsumerGroup(
   switch (record.kind) {
     case "consumerGroupMetadata":
       if (record.value === null) return undefined;
-      return { ...group, epoch: record.value.epoch, activity: decodeActivity(record.value) };
+      return { ...group, epoch: record.value.epoch };
     case "consumerGroupPartitionMetadata":
       return { ...group, topics: topicsOf(record) };
     case "consumerGroupMemberMetadata":

@@ -1,5 +1,4 @@
 import { array, bytes, data, int8, int32, int64, string, struct, uuid } from "@sordini/wire/data";
-import { activityTags } from "./schemas.ts";
 
 // The records of KIP-848 consumer groups, as in Kafka's public definitions. Every key names a
 // group, and some also name a member.
@@ -26,7 +25,7 @@ export const consumerGroupMetadataKey = keyOfGroup("ConsumerGroupMetadataKey", 3
 export const consumerGroupMetadataValue = data({
   ...format,
   name: "ConsumerGroupMetadataValue",
-  fields: { epoch: int32(), ...activityTags(0) },
+  fields: { epoch: int32() },
 });
 
 export const consumerGroupPartitionMetadataKey = keyOfGroup("ConsumerGroupPartitionMetadataKey", 4);

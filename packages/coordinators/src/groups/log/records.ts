@@ -83,7 +83,7 @@ export function encodeRecord(record: CoordinatorRecord): KeyAndValue {
 
 /** Returns the oldest version that can represent the value. */
 function versionOf({ kind, value }: CoordinatorRecord): number {
-  if (kind === "groupMetadata") return (value?.firstMemberTimestamp ?? -1) === -1 ? 3 : 4;
+  if (kind === "groupMetadata") return 3;
   if (kind !== "offsetCommit" || value === null) return 0;
   if (value.expireTimestamp !== -1) return 1;
   return value.topicId === zeroUuid && value.taggedExpireTimestamp === -1 ? 3 : 4;

@@ -3,14 +3,6 @@ import { array, bytes, data, int32, int64, string, uuid } from "@sordini/wire/da
 // The records of `__consumer_offsets`, field by field as in Kafka's public definitions, so that
 // Kafka's tools can read the topic. The version of a key identifies the record type.
 
-/** Sordini's own tags in the record of each type of group. Kafka's tools skip them. */
-export function activityTags(since: number) {
-  return {
-    firstMemberTimestamp: int64({ since, tag: 10_000, default: -1 }),
-    lastMemberTimestamp: int64({ since, tag: 10_001, default: -1 }),
-  };
-}
-
 /** Key versions 0 and 1 are identical. */
 export const offsetCommitKey = data({
   name: "OffsetCommitKey",
@@ -62,6 +54,5 @@ export const groupMetadataValue = data({
       subscription: bytes(),
       assignment: bytes(),
     }),
-    ...activityTags(4),
   },
 });

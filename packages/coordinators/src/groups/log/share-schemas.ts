@@ -1,5 +1,4 @@
 import { array, bytes, data, int32, int64, string, struct, uuid } from "@sordini/wire/data";
-import { activityTags } from "./schemas.ts";
 
 // The records of share groups. They differ from Kafka's, which keeps the progress in another topic,
 // so their types are far above those that Kafka uses. share/group.ts documents the fields.
@@ -10,7 +9,7 @@ const partition = { groupId, topicId: uuid(), partition: int32() };
 export const shareFormats = {
   shareGroup: {
     key: data({ ...keyFormat("ShareGroup", 23_000), fields: { groupId } }),
-    value: data({ ...valueFormat("ShareGroup"), fields: { epoch: int32(), ...activityTags(0) } }),
+    value: data({ ...valueFormat("ShareGroup"), fields: { epoch: int32() } }),
   },
   shareMember: {
     key: data({ ...keyFormat("ShareMember", 23_001), fields: { groupId, memberId: string() } }),

@@ -88,7 +88,7 @@ function convert(draft: Draft, members: readonly Converted[]): void {
   const { groupId, lastGeneration: epoch } = draft;
   deleteClassicGroup(draft);
   dropClassicMembership(draft);
-  const value = { epoch, ...draft.activity };
+  const value = { epoch };
   draft.add({ kind: "consumerGroupMetadata", key: { groupId }, value });
   const taken = new Set<string>();
   // A faulty leader may have assigned one partition to two members. The first one keeps it.

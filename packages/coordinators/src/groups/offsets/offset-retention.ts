@@ -1,16 +1,15 @@
 // How long offsets last while `offsets.retention.minutes` is not set
 // (docs/design/consumer-groups.md#offset-expiry).
 
-import { type Millis, type Portion, retentionWaitMsMax } from "@sordini/base";
+import type { Millis, Portion } from "@sordini/base";
 import type { TopicConfig } from "@sordini/metadata";
 import { classicGroupOf, consumerGroupOf, type Image } from "../image.ts";
 
 /** The settings of a topic that decide how long its records can last. */
-export interface RecordRetention
-  extends Pick<TopicConfig, "cleanupPolicy" | "retentionMs" | "segmentMs"> {
-  /** Whether `retention.ms` has been set at any level. If not, retention waits for consumers. */
-  readonly isChosen: boolean;
-}
+export type RecordRetention = Pick<
+  TopicConfig,
+  "cleanupPolicy" | "retentionMs" | "surplusMs" | "segmentMs"
+>;
 
 const dayMs = 86_400_000;
 /** How much longer than its topic's records an offset lasts. */
@@ -18,10 +17,10 @@ const marginMs = 30 * dayMs;
 
 /** Returns how long an idle group keeps its offsets in a topic, or Infinity. */
 export function offsetRetentionMsOf(records: RecordRetention): Millis {
-  const { cleanupPolicy, retentionMs, segmentMs, isChosen } = records;
+  const { cleanupPolicy, retentionMs, surplusMs, segmentMs } = records;
   if (cleanupPolicy !== "delete" || retentionMs < 0) return Number.POSITIVE_INFINITY;
   // A segment is deleted as a whole, so its first record lasts up to `segment.ms` longer.
-  return retentionMs + segmentMs + (isChosen ? 0 : retentionWaitMsMax) + marginMs;
+  return retentionMs + surplusMs + segmentMs + marginMs;
 }
 
 /** Returns whether idle groups must be evicted, so that no new offset has to be refused. */

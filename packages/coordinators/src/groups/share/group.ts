@@ -8,7 +8,6 @@ import {
 } from "@sordini/base";
 import type { PartitionRef, PersistentMap } from "@sordini/metadata";
 import { firstLastingSharePage, type ShareProgress } from "@sordini/model";
-import type { Activity } from "../activity.ts";
 import type { TopicPartitions } from "../assignment.ts";
 
 /** A share group (KIP-932). The group and its progress never expire. */
@@ -16,8 +15,6 @@ export interface ShareGroup {
   readonly type: "share";
   /** Increases whenever a member joins, leaves or changes. */
   readonly epoch: number;
-  /** When the group has had members, or null if its record does not say. */
-  readonly activity: Activity | null;
   readonly members: PersistentMap<string, ShareMember>;
   /** Each topic's partition count at its first use. Partitions added later start at offset 0. */
   readonly topics: PersistentMap<TopicId, number>;

@@ -1,6 +1,5 @@
 import { partitionKey } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
-import { decodeActivity } from "../activity.ts";
 import { footprintOf, footprintOfPage } from "../footprint.ts";
 import type { CoordinatorRecord, RecordOf } from "../log/records.ts";
 import type { ShareGroup, ShareMember, SharePartition } from "./group.ts";
@@ -8,7 +7,6 @@ import type { ShareGroup, ShareMember, SharePartition } from "./group.ts";
 const emptyGroup: ShareGroup = {
   type: "share",
   epoch: 0,
-  activity: null,
   members: PersistentMap.empty(),
   topics: PersistentMap.empty(),
   partitions: PersistentMap.empty(),
@@ -28,7 +26,7 @@ export function replayShareGroup(
   switch (kind) {
     case "shareGroup":
       if (value === null) return undefined;
-      return { ...group, epoch: value.epoch, activity: decodeActivity(value) };
+      return { ...group, epoch: value.epoch };
     case "shareMember": {
       const addedBytes = bytesOf(value ?? undefined) - bytesOf(members.get(key.memberId));
       return {

@@ -1,5 +1,4 @@
 import { type Failure, failure, quoted, type TopicId } from "@sordini/base";
-import { noActivity } from "../activity.ts";
 import type { Draft } from "../draft.ts";
 import { checkNames, noSuchGroup } from "../errors.ts";
 import { offsetsPerRequestMax } from "../offsets/offsets.ts";
@@ -40,14 +39,14 @@ export function checkRecordCount({ groupId }: Draft, count: number): Failure | n
 
 /** Creates a group without members. */
 export function createGroup(draft: Draft): void {
-  const value = { epoch: 1, ...noActivity };
+  const value = { epoch: 1 };
   draft.add({ kind: "shareGroup", key: { groupId: draft.groupId }, value });
 }
 
 /** Writes and returns the epoch after a change of members. It creates the group if necessary. */
 export function bumpEpoch(draft: Draft): number {
   const epoch = (draft.shareGroup?.epoch ?? 0) + 1;
-  const value = { epoch, ...draft.activity };
+  const value = { epoch };
   draft.add({ kind: "shareGroup", key: { groupId: draft.groupId }, value });
   return epoch;
 }

@@ -93,7 +93,6 @@ const views: Readonly<Record<FindingCode, LabeledLink>> = {
   "apps-skipping-records": apps,
   "unread-records-deleted": groups,
   "unread-records-expiring": groups,
-  "retention-waiting": groups,
   "jobs-lost": queues,
   "jobs-expiring": queues,
   "jobs-expired": queues,

@@ -105,7 +105,7 @@ function columnsOf(onEdit: (edit: Edit) => void): Column<ConfigEntry>[] {
   ]);
   return [
     { id: "name", header: "Name", sortBy: ({ key }) => key, cell: nameCell },
-    { id: "value", header: "Value", width: 120, cell: ({ key, value }) => configValue(key, value) },
+    { id: "value", header: "Value", width: 120, cell: (entry) => configValue(entry, entry.value) },
     { id: "default", header: "Default", width: 120, optional: true, cell: defaultValue },
     { id: "source", header: "Source", width: 116, optional: true, cell: sourceCell },
     rowActions,
@@ -145,7 +145,7 @@ function ConfigDialog(props: Edit & { topic: string; onClose: () => void }) {
         <TextWithCode text={entry.documentation} />
       </p>
       <Properties
-        items={{ Current: configValue(key, entry.value), Default: defaultValue(entry) }}
+        items={{ Current: configValue(entry, entry.value), Default: defaultValue(entry) }}
       />
       {!isReset && (
         <TextField
@@ -167,19 +167,20 @@ function isOverride({ source }: ConfigEntry): boolean {
 
 /** Shows the value that applies if the topic does not set its own. */
 function defaultValue(entry: ConfigEntry) {
-  if (!isOverride(entry)) return configValue(entry.key, entry.value);
+  if (!isOverride(entry)) return configValue(entry, entry.value);
   // Kafka reports no default for some configs that a topic overrides, such as retention.ms.
   if (entry.overriddenValue === undefined) return unknownValue;
-  return configValue(entry.key, entry.overriddenValue);
+  return configValue(entry, entry.overriddenValue);
 }
 
-function configValue(key: string, value: string | null) {
+/** `meaning` replaces the readable amount where the number alone would mislead. */
+function configValue({ key, meaning }: { key: string; meaning?: string }, value: string | null) {
   if (!value) return <span class="muted">Empty</span>;
   if (value === largestLong) return <span title={value}>No limit</span>;
   return (
     <>
       <p class="mono">{value}</p>
-      <p class="muted small">{readableAmount(key, value)}</p>
+      <p class="muted small">{meaning ?? readableAmount(key, value)}</p>
     </>
   );
 }

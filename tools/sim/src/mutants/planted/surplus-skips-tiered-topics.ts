@@ -1,15 +1,15 @@
 import type { Mutant } from "../mutant.ts";
 
 export default {
-  name: "waiting-skips-tiered-topics",
-  what: "Retention in the object store waits for no reader.",
+  name: "surplus-skips-tiered-topics",
+  what: "The object store keeps no surplus.",
   profile: "retention",
   breaks: ["I113"],
   edits: [
     {
       file: "packages/object-storage/src/tiering/tiering.ts",
-      fragment: "heldLogStart(holds,",
-      replacement: "heldLogStart([],",
+      fragment: "log, surplusMs + delayMs)",
+      replacement: "log, delayMs)",
     },
   ],
 } satisfies Mutant;

@@ -1,0 +1,167 @@
+import {
+  isFailure,
+  type Millis,
+  type NodeId,
+  type Offset,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
+import { partitionOf, type PartitionRef } from "@sordini/metadata";
+import type { ExpiredSegment } from "@sordini/storage";
+import * as v from "valibot";
+import type { DirectoryDescription } from "../api.ts";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import { entriesPerStepMax, internalTimeoutMs } from "../limits.ts";
+import { type CallPeer, partitionFields, peerMethod, quantity } from "../ports/peer-calls.ts";
+import type { Partition } from "../replicas/partition.ts";
+import type { PartitionTable } from "../replicas/partition-table.ts";
+import { chunksOf } from "../requests/operation.ts";
+import { planRelease, pressureOn, sizeOf, type SurplusDisk } from "./surplus-rule.ts";
+
+/** A replica's wish that a partition's surplus below `start` be deleted. */
+export interface SurplusRelease extends PartitionRef {
+  readonly start: Offset;
+}
+
+/**
+ * Tells a leader that a replica's disk is filling up. The response has, for each partition, the
+ * highest start that the leader would accept, or 0 if the broker does not know it.
+ */
+export const releaseSurplus = peerMethod<readonly SurplusRelease[], readonly Offset[]>({
+  name: "releaseSurplus",
+  route: "direct",
+  request: v.pipe(
+    v.array(v.object({ ...partitionFields, start: quantity })),
+    v.maxLength(entriesPerStepMax),
+  ),
+  response: v.array(quantity),
+});
+
+export interface SurplusMonitorOptions {
+  readonly view: ClusterView;
+  readonly partitions: PartitionTable;
+  readonly describeDirectories: () => Promise<readonly DirectoryDescription[]>;
+  /** See `BrokerFeature.retention`. */
+  readonly delayOf: (topic: string) => Millis;
+  readonly callPeer: CallPeer;
+  readonly clock: ClusterClock;
+  readonly timers: Timers;
+  /** The interval between the checks of retention. No round waits longer. */
+  readonly checkMs: Millis;
+}
+
+/** A move or a busy producer can fill a disk between two checks of retention. */
+const roundMs = 5_000;
+const roundMsUnderPressure = 1_000;
+
+/**
+ * Keeps the surplus from filling this broker's disks. It only proposes deletions. The leaders
+ * decide by their own clocks and queues what may go (I81).
+ */
+export class SurplusMonitor {
+  readonly #options: SurplusMonitorOptions;
+  /** The responses of the previous round. A plan counts on no deletion that a leader refuses. */
+  #accepted = new Map<Partition, Offset>();
+  #timer: Timer | undefined;
+  #isStopped = false;
+
+  constructor(options: SurplusMonitorOptions) {
+    this.#options = options;
+  }
+
+  start(delayMs = roundMs): void {
+    const { timers, checkMs } = this.#options;
+    this.#timer = timers.after(Math.min(delayMs, checkMs), () => {
+      void this.#runRound().then((nextMs) => {
+        if (!this.#isStopped) this.start(nextMs);
+      });
+    });
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+  }
+
+  /** Returns how many bytes of a replica would go to make space. Possible jobs do not count. */
+  surplusBytesOf(ref: PartitionRef): number {
+    const { partitions, delayOf } = this.#options;
+    const partition = partitions.get(ref);
+    return partition ? sizeOf(this.#surplusOf(partition, delayOf(partition.topicName))) : 0;
+  }
+
+  /** Resolves to the delay before the next round. */
+  async #runRound(): Promise<Millis> {
+    const disks = (await this.#measure()).filter((disk) => pressureOn(disk) !== "none");
+    const starts = new Map<Partition, Offset>();
+    for (const disk of disks) {
+      const surplus = new Map<Partition, readonly ExpiredSegment[]>();
+      for (const [partition, segments] of disk.surplus) {
+        const accepted = this.#accepted.get(partition) ?? 0;
+        const deletable = segments.filter(({ end }) => end <= accepted);
+        surplus.set(partition, deletable);
+        starts.set(partition, 0);
+      }
+      for (const [partition, start] of planRelease({ ...disk, surplus })) {
+        starts.set(partition, start);
+      }
+    }
+    const { image } = this.#options.view;
+    const byLeader = Map.groupBy(starts, ([{ ref }]) => partitionOf(image, ref)?.leader ?? -1);
+    this.#accepted = new Map();
+    await Promise.all([...byLeader].map(([nodeId, led]) => this.#callLeader(nodeId, led)));
+    return disks.some((disk) => pressureOn(disk) === "now") ? roundMsUnderPressure : roundMs;
+  }
+
+  /** The logs are read before the disks, so that a deletion in between is not made up for. */
+  async #measure(): Promise<SurplusDisk<Partition>[]> {
+    const { partitions, describeDirectories } = this.#options;
+    const all = new Map<Partition, readonly ExpiredSegment[]>();
+    for (const partition of partitions) {
+      const segments = this.#surplusOf(partition, 0);
+      if (segments.length > 0) all.set(partition, segments);
+    }
+    if (all.size === 0) return [];
+    return (await describeDirectories()).flatMap(({ space, isOutOfSpace, logs }) => {
+      if (space === null) return [];
+      const surplus = new Map<Partition, readonly ExpiredSegment[]>();
+      for (const partition of logs.flatMap((ref) => partitions.get(ref) ?? [])) {
+        const segments = all.get(partition);
+        if (segments !== undefined) surplus.set(partition, segments);
+      }
+      // A file system may report free space that a quota denies.
+      const freeBytes = isOutOfSpace ? 0 : space.usableBytes;
+      return { capacityBytes: space.totalBytes - space.reservedBytes, freeBytes, surplus };
+    });
+  }
+
+  #surplusOf(partition: Partition, delayMs: Millis): readonly ExpiredSegment[] {
+    if (partition.log === null || !hasSurplusOnDisk(partition)) return [];
+    return partition.log.expiredSegments(this.#options.clock.retentionTimeMs - delayMs);
+  }
+
+  /** The next round repeats a call that has failed, and meanwhile counts on other partitions. */
+  async #callLeader(nodeId: NodeId, starts: readonly [Partition, Offset][]): Promise<void> {
+    if (nodeId === -1) return;
+    for (const chunk of chunksOf(starts, entriesPerStepMax)) {
+      const request = chunk.map(([{ ref }, start]) => {
+        return { topicId: ref.topicId, partition: ref.partition, start };
+      });
+      const target = { nodeId, timeoutMs: internalTimeoutMs };
+      const accepted = await this.#options.callPeer(releaseSurplus, request, target);
+      if (isFailure(accepted)) return;
+      for (const [index, [partition]] of chunk.entries()) {
+        this.#accepted.set(partition, accepted[index] ?? 0);
+      }
+    }
+  }
+}
+
+/** A partition whose local retention applies keeps its surplus in the object store instead. */
+export function hasSurplusOnDisk({ config, cold }: Partition): boolean {
+  const { surplusMs, localRetention, cleanupPolicy } = config;
+  const isOffloaded =
+    cold.span !== null && cleanupPolicy === "delete" && (localRetention?.retentionMs ?? -1) >= 0;
+  return surplusMs > 0 && !isOffloaded;
+}
