@@ -1,5 +1,4 @@
 import { crc32c, type NodeId } from "@sordini/base";
-import { nodeCompression } from "@sordini/compression";
 import type { PartitionRef } from "@sordini/metadata";
 import { BatchBuilder } from "@sordini/records";
 import { FileError } from "@sordini/storage";
@@ -175,10 +174,13 @@ test.each([
   { header: "kafka_dlt-original-topic", codec: "gzip" },
 ] as const)("health names expiring letters with the header $header", async ({ header, codec }) => {
   const world = await start();
-  world.cluster.inspector.decompression = { compression: nodeCompression, bytesMax: 1 << 20 };
+  const reverse = (_: unknown, bytes: Uint8Array) =>
+    codec === "none" ? bytes : bytes.toReversed();
+  const compression = { compress: reverse, decompress: reverse };
+  world.cluster.inspector.decompression = { compression, bytesMax: 1 << 20 };
   const builder = new BatchBuilder({ bytesMax: 1 << 20 });
   builder.append({ value: "12.50", headers: [{ key: header, value: "payments" }] }, 0);
-  const batches = builder.build({ crc32c, compressWith: { codec, compression: nodeCompression } });
+  const batches = builder.build({ crc32c, compressWith: { codec, compression } });
   for (const name of ["failed", "redriven"]) {
     world.cluster.at(1).sendBatches(await world.topic(name), batches);
   }

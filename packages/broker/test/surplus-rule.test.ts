@@ -42,7 +42,7 @@ test.each([
   expect(pressureOn(diskOf(used, { a: [surplus] }))).toBe(pressure);
 });
 
-test("the rounds end below the mark or without a surplus, and free no segment too many", async () => {
+test("the rounds end below the mark or without a surplus, and never free too much", async () => {
   const sizes = fc.array(fc.integer({ min: 1, max: 8 }), { maxLength: 10 });
   const logs = fc.record({ a: sizes, b: sizes, c: sizes });
   await fc.assert(

@@ -10,8 +10,9 @@ export function checkReaders({ unread }: FeatureFacts): Finding[] {
     ...finding("unread-records-deleted", deleted, {
       message: `Records were deleted before they were read: ${listed(deleted)}`,
       advice:
-        "Send these records again if they are needed. For a group, this finding ends when it moves " +
-        "on, or when you reset or delete its offsets. For dead letters, it ends after seven days.",
+        "Send these records again if they are needed. For a group, this finding ends when it " +
+        "moves on, or when you reset or delete its offsets. For dead letters, it ends after " +
+        "seven days.",
     }),
     ...finding("unread-records-expiring", expiring, {
       message: `Retention may soon delete records that have not been read: ${listed(expiring)}`,

@@ -181,7 +181,7 @@ class Months {
       const due = model.startsAfterRelief(starts, left);
       const late = retainedTopics.find((topic) => starts[topic] < due[topic]);
       return late
-        ? `a disk that is ${left.excessBytes} bytes over the mark keeps the surplus of topic ${late}`
+        ? `a disk with ${left.excessBytes} bytes too many keeps the surplus of ${late}`
         : this.#checkOffloaded();
     });
     const isRelieved = isTight && this.#usedBytesOn(nodeId) <= markBytes;
