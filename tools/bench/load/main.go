@@ -44,6 +44,8 @@ type Job struct {
 	BatchBytes  int
 	// Codec is "lz4", "snappy" or "zstd" for keyed JSON events, or empty for random bytes.
 	Codec string
+	// AcksOne makes the producers use acks=1, without idempotence.
+	AcksOne bool
 	// Clients is the number of clients that do the mode's work.
 	Clients int
 	// Consumers is the number of clients that each read every record in the mode "steady".

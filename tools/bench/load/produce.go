@@ -157,8 +157,9 @@ func dueTimeOf(record *kgo.Record) time.Duration {
 	return time.Duration(binary.BigEndian.Uint64(record.Value))
 }
 
-// newProducer returns an idempotent producer with acks=all, which are franz-go's defaults. It
-// hashes keys. Without keys, it fills one batch for a partition before it picks another.
+// newProducer returns an idempotent producer with acks=all, which are franz-go's defaults, unless
+// the job has AcksOne. It hashes keys. Without keys, it fills one batch for a partition before it
+// picks another.
 func newProducer(job Job, overrides ...kgo.Opt) *kgo.Client {
 	options := []kgo.Opt{
 		kgo.DefaultProduceTopic(job.Topic),
@@ -167,6 +168,11 @@ func newProducer(job Job, overrides ...kgo.Opt) *kgo.Client {
 		kgo.ProducerLinger(0),
 		kgo.MaxBufferedRecords(bufferBytes / job.RecordBytes),
 		kgo.RecordPartitioner(kgo.UniformBytesPartitioner(job.BatchBytes, false, true, nil)),
+	}
+	if job.AcksOne {
+		// An idempotent producer has five requests in flight too.
+		options = append(options, kgo.RequiredAcks(kgo.LeaderAck()), kgo.DisableIdempotentWrite(),
+			kgo.MaxProduceRequestsInflightPerBroker(5))
 	}
 	return newClient(job, append(options, overrides...)...)
 }

@@ -1,4 +1,5 @@
-// This file lists the rows that the docs show. One run must measure them all in half an hour.
+// This file lists the rows that the docs show. One run must measure those in `publishedNames` in
+// half an hour.
 
 const typicalWrites = ["json-lz4", "many-waiting", "one-by-one"];
 
@@ -25,6 +26,15 @@ export const brokerSections: Readonly<Record<string, readonly string[]>> = {
     "commits",
     "transactions",
     "large-records",
+  ],
+};
+
+/** The parts of the table of `acks=1`. Its rows are measured in a run of their own. */
+export const acksOneSections: Readonly<Record<string, readonly string[]>> = {
+  "With the defaults: only Sordini waits for its replicas": ["json-lz4-acks1", "one-by-one-acks1"],
+  "With `page-cache`: both wait only for the leader": [
+    "json-lz4-acks1-unsynced",
+    "one-by-one-acks1-unsynced",
   ],
 };
 

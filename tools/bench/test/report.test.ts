@@ -123,6 +123,16 @@ describe("the documents", () => {
     expect(clients).not.toContain(">kafkajs<");
   });
 
+  test("show the rows of acks=1 with the conditions of their own run", () => {
+    const rows = selectRows(catalog, ["acks-one"]).map((row) => {
+      return [row.name, roundOf(row, { Kafka: 100 })];
+    });
+    const acksOne = { ...results, date: "2026-02-02", rows: Object.fromEntries(rows) };
+    const page = squeezed(documentsOf(results, read, acksOne).get("docs/performance.md"));
+    expect(page).toContain("Measured on 2026-02-02");
+    for (const [name] of rows) expect(page).toContain(`(\`${name}\`): records/s | 50 | 100 |`);
+  });
+
   test("name a missing row, and refuse to go without one of the README", () => {
     const page = documentsOf(without("move-tiny"), read).get("docs/performance.md");
     expect(page).toContain("These rows are missing: move-tiny.");

@@ -1,7 +1,7 @@
-// `npm run gen` derives the published figures from one results file, so that they cannot disagree.
+// `npm run gen` derives the published figures from the results files, so that they cannot disagree.
 // scripts/docs.test.ts fails if a document is out of date.
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { figureTable } from "@sordini/toolkit/markdown-table";
 import { catalog } from "../catalog.ts";
@@ -11,11 +11,12 @@ import { fullSettings } from "../options.ts";
 import { kafka } from "../systems/clusters.ts";
 import { describeCosts, describePartitionLimit } from "./capacity.ts";
 import { brokerChart, clientChart, describeHeadlines } from "./headlines.ts";
-import { brokerSections, otherSections, publishedNames } from "../published.ts";
+import { acksOneSections, brokerSections, otherSections, publishedNames } from "../published.ts";
 import { describeConditions, formatNumber, formatRatio, linesOf, verdictOf } from "./tables.ts";
 import type { Line } from "./tables.ts";
 
 const resultsFile = "tools/bench/results.json";
+const acksOneFile = "tools/bench/results-acks-one.json";
 
 /**
  * Returns the correct content of each file that shows benchmark results, by its path from the
@@ -23,10 +24,16 @@ const resultsFile = "tools/bench/results.json";
  * if a document lacks its delimiters.
  */
 export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
-  const results = readResults(join(root, resultsFile));
+  const acksOne = existsSync(join(root, acksOneFile)) ? readPublishable(root, acksOneFile) : null;
+  const read = (path: string) => readFileSync(join(root, path), "utf8");
+  return documentsOf(readPublishable(root, resultsFile), read, acksOne);
+}
+
+function readPublishable(root: string, file: string): Results {
+  const results = readResults(join(root, file));
   const problem = checkPublishable(results);
-  if (problem !== null) throw new Error(`Cannot publish ${resultsFile}: ${problem}`);
-  return documentsOf(results, (path) => readFileSync(join(root, path), "utf8"));
+  if (problem !== null) throw new Error(`Cannot publish ${file}: ${problem}`);
+  return results;
 }
 
 /** Returns the reason not to publish the results, or null. Short runs have flattered Sordini. */
@@ -40,19 +47,14 @@ export function checkPublishable({ settings, versions }: Results): string | null
 }
 
 /** Returns the documents for any results. `read` returns the current text at a path. */
-export function documentsOf(results: Results, read: (path: string) => string): Map<string, string> {
-  const linesIn = (names: readonly string[]): readonly Line[] => {
-    const rows = names.flatMap((name) => catalog.filter((row) => row.name === name));
-    return linesOf(rows, results).filter(({ metric }) => metric.isDetail !== true);
-  };
+export function documentsOf(
+  results: Results,
+  read: (path: string) => string,
+  acksOne: Results | null = null,
+): Map<string, string> {
+  const linesIn = (names: readonly string[]) => shownLinesOf(names, results);
   const brokers = linesIn(Object.values(brokerSections).flat());
   const clients = linesIn(otherSections.clients);
-  const sections = Object.entries(brokerSections).flatMap(([title, names]) => [
-    [`**${title}**`],
-    ...linesIn(names)
-      .filter((line) => !isBystander(line))
-      .map((line) => cellsOf(line, { namesPeer: false })),
-  ]);
   const peerTable = (names: readonly string[]): string =>
     comparisonTable(
       linesIn(names).map((line) => cellsOf(line, { namesPeer: true })),
@@ -64,7 +66,11 @@ export function documentsOf(results: Results, read: (path: string) => string): M
     "README.md": { headlines: describeHeadlines(brokers, results) },
     "docs/performance.md": {
       conditions: `${describeConditions(results)}${gaps}`,
-      brokers: comparisonTable(sections, kafka.side),
+      brokers: brokerTable(brokerSections, results),
+      "acks-one":
+        acksOne === null
+          ? "Nothing was measured."
+          : `${describeConditions(acksOne)}\n\n${brokerTable(acksOneSections, acksOne)}`,
       bystander: bystanderTable(brokers.filter(isBystander)),
       clients: clientTable(clients),
       serdes: peerTable(otherSections.serdes),
@@ -85,6 +91,21 @@ export function documentsOf(results: Results, read: (path: string) => string): M
     ["docs/images/versus-kafka.svg", brokerChart(brokers, results)],
     ["docs/images/node-clients.svg", clientChart(clients, results)],
   ]);
+}
+
+function shownLinesOf(names: readonly string[], results: Results): readonly Line[] {
+  const rows = names.flatMap((name) => catalog.filter((row) => row.name === name));
+  return linesOf(rows, results).filter(({ metric }) => metric.isDetail !== true);
+}
+
+function brokerTable(sections: typeof brokerSections, results: Results): string {
+  const cells = Object.entries(sections).flatMap(([title, names]) => [
+    [`**${title}**`],
+    ...shownLinesOf(names, results)
+      .filter((line) => !isBystander(line))
+      .map((line) => cellsOf(line, { namesPeer: false })),
+  ]);
+  return comparisonTable(cells, kafka.side);
 }
 
 function comparisonTable(cells: readonly (readonly string[])[], peerTitle: string): string {

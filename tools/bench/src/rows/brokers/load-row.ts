@@ -65,7 +65,8 @@ export function loadRow(load: Load, groups: readonly string[], warmUps: readonly
 export function warmUpOf(load: Load): WarmUp {
   const { work, usesTls, kafkaConfig, sordiniConfig } = load;
   const configs = Object.keys({ ...kafkaConfig, ...sordiniConfig });
-  const parts = [work.mode, work.recordBytes, work.codec, usesTls && "TLS", ...configs];
+  const flags = [usesTls && "TLS", work.acksOne && "acks=1"];
+  const parts = [work.mode, work.recordBytes, work.codec, ...flags, ...configs];
   const path = parts.filter(Boolean).join(" ");
   return { path, run: (bench) => measure({ ...load, work: { ...work, bytesPerS: 0 } }, bench) };
 }

@@ -16,6 +16,8 @@ export interface Work {
   readonly batchBytes: number;
   /** With a codec, the records are keyed JSON events. Without one, they are random bytes. */
   readonly codec?: "lz4" | "snappy" | "zstd";
+  /** True for producers with acks=1 and without idempotence. */
+  readonly acksOne?: boolean;
   /** The number of clients that do the work. Default: 1. */
   readonly clients?: number;
   /** The consumers in the mode `steady`, each of which reads every record. */

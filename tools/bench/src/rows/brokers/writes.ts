@@ -114,11 +114,27 @@ const equalDurability: readonly Load[] = [
   })),
 ];
 
+const withAcksOne = [jsonLz4, oneByOne].map((load) => ({
+  ...load,
+  name: `${load.name}-acks1`,
+  work: { ...load.work, acksOne: true },
+}));
+
+const acksOne: readonly Load[] = [
+  ...withAcksOne,
+  ...withAcksOne.map((load) => ({
+    ...load,
+    name: `${load.name}-unsynced`,
+    sordiniConfig: { "sordini.durability": "page-cache" },
+  })),
+];
+
 export const writeRows: readonly Row[] = Object.entries({
   writes,
   "more-writes": moreWrites,
   latencies,
   durability: equalDurability,
+  "acks-one": acksOne,
 }).flatMap(([group, loads]) =>
   loads.map((load) => loadRow(load, ["brokers", group], [warmUpOf(load)])),
 );
