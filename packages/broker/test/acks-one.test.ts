@@ -44,6 +44,17 @@ describe("acks=1", () => {
     expect(sent.responses).toMatchObject([{ error: "NOT_LEADER_OR_FOLLOWER" }]);
   });
 
+  test("is refused by a leader that reaches neither a follower nor a controller", async () => {
+    const { cluster, ref } = await started();
+    for (const node of [2, 3, cluster.network.activeController]) cluster.network.cut(1, node);
+    const waiting = cluster.at(1).send(ref, ["b"], acksOne);
+    await cluster.time.until(hasResponse(waiting), 30_000);
+    const refusal = { error: "NOT_LEADER_OR_FOLLOWER" };
+    expect(waiting.responses).toMatchObject([refusal]);
+    expect(await cluster.at(1).produce(ref, ["c"], acksOne)).toMatchObject(refusal);
+    expect(replicaOn(cluster, 1)?.log?.logEnd).toBe(2);
+  });
+
   test("waits for a hung follower exactly as long as acks=all", async () => {
     const { cluster, ref } = await started();
     cluster.network.cut(1, 3);

@@ -125,7 +125,7 @@ describe("the documents", () => {
 
   test("show the rows of acks=1 with the conditions of their own run", () => {
     const rows = selectRows(catalog, ["acks-one"]).map((row) => {
-      return [row.name, roundOf(row, { Kafka: 100 })];
+      return [row.name, roundOf(row, { Kafka: 100 })] as const;
     });
     const acksOne = { ...results, date: "2026-02-02", rows: Object.fromEntries(rows) };
     const page = squeezed(documentsOf(results, read, acksOne).get("docs/performance.md"));
