@@ -238,6 +238,11 @@ export const memberGraceMs = 200;
 export const peerCallsPerMessageMax = 128;
 /** How long a producer whose session ended has to open a new one before its transaction aborts. */
 export const producerGraceMs = 500;
+/**
+ * How long a new coordinator waits for an SDK producer with an open transaction, or for a Streams
+ * instance, which may have died with the old coordinator. It outlasts a long stall of a living one.
+ */
+export const takeOverGraceMs = 25_000;
 /** A transaction is hanging once it has been idle this much longer than the largest timeout. */
 export const transactionOverdueMs = 60_000;
 

@@ -2,6 +2,7 @@ import { isFailure, type NodeId } from "@sordini/base";
 import { topicByName, type TopicImage } from "@sordini/metadata";
 import { FileError } from "@sordini/storage";
 import { expect, test } from "vitest";
+import { takeOverGraceMs } from "../src/limits.ts";
 import { callFrom } from "./client.ts";
 import { type MemberSession, coordinatorPartitionOf } from "../src/index.ts";
 import { TestCluster } from "./cluster.ts";
@@ -365,6 +366,32 @@ test("a new coordinator does not remove a member that is slow to reconnect", asy
   await cluster.time.advance(30_000);
   const described = (await groups()).describeConsumerGroups([groupId], callFrom("test"));
   expect(await outcome(cluster, described)).toMatchObject([{ members: [{}, {}] }]);
+});
+
+test.each([
+  { chosen: false, left: ["plain", "slow", "static"] },
+  { chosen: true, left: ["dead", "plain", "slow", "static"] },
+])("a new coordinator waits less for copartitioned members: %j", async ({ chosen, left }) => {
+  const { cluster, client } = await startWithGroup();
+  const { groupId } = client;
+  if (chosen) await configure(cluster, "group.consumer.session.timeout.ms", 45_000);
+  const join = async (memberId: string) => {
+    const serverAssignor = memberId === "plain" ? null : "copartitioned";
+    const instanceId = memberId === "static" ? "a" : null;
+    const command = { ...joining(groupId, ["flights"]), memberId, serverAssignor, instanceId };
+    expect(await outcome(cluster, client.send(command))).toMatchObject({ memberId });
+  };
+  for (const memberId of ["dead", "plain", "slow", "static"]) await join(memberId);
+  const members = async () => {
+    const { groups } = cluster.broker(await outcome(cluster, client.find()));
+    return outcome(cluster, groups.describeConsumerGroups([groupId], callFrom("test")));
+  };
+  cluster.killAndFence(client.coordinator);
+  await cluster.time.advance(takeOverGraceMs - 1_000);
+  expect(await members()).toMatchObject([{ members: { length: 4 } }]);
+  await join("slow");
+  await cluster.time.advance(3_000);
+  expect(await members()).toMatchObject([{ members: left.map((memberId) => ({ memberId })) }]);
 });
 
 function configure(cluster: TestCluster, key: string, value: number): Promise<void> {

@@ -1,6 +1,6 @@
 import { type Failure, isFailure } from "@sordini/base";
 import { expect, test } from "vitest";
-import { producerGraceMs } from "../src/limits.ts";
+import { producerGraceMs, takeOverGraceMs } from "../src/limits.ts";
 import { call, type TestProducer, TransactionCluster } from "./transaction-cluster.ts";
 
 async function start() {
@@ -53,7 +53,7 @@ test("a late write of a dead producer opens a transaction only briefly", async (
   expect(await cluster.contentOf(cluster.a)).toEqual(["late", "<abort>"]);
 });
 
-test("a new coordinator aborts early only after it has seen a connection close", async () => {
+test("a new coordinator uses the short grace period once it has seen a connection close", async () => {
   const { cluster, producer } = await start();
   await connect(cluster, producer);
   await producer.send(cluster.a, "x");
@@ -63,6 +63,51 @@ test("a new coordinator aborts early only after it has seen a connection close",
   (await connect(cluster, producer)).session.close();
   await cluster.time.advance(producerGraceMs + 100);
   expect(await cluster.contentOf(cluster.a)).toEqual(["x", "<abort>"]);
+});
+
+/** Kills the coordinator of an open transaction, whose own timeout does not matter. */
+async function inherit({ hasSession = true, sessionTimeoutMs = 0 } = {}) {
+  const cluster = await TransactionCluster.create();
+  if (sessionTimeoutMs > 0) {
+    const resource = { type: "cluster", name: "" } as const;
+    const change = {
+      resource,
+      key: "group.consumer.session.timeout.ms",
+      value: `${sessionTimeoutMs}`,
+    };
+    cluster.controller.run({ kind: "alterConfigs", changes: [change], validateOnly: false });
+  }
+  const producer = await cluster.producer(2, { hasSession, transactionTimeoutMs: 300_000 });
+  if (hasSession) await connect(cluster, producer);
+  await producer.send(cluster.a, "x");
+  cluster.killAndFence(1);
+  return { cluster, producer };
+}
+
+test.each([
+  { sessionTimeoutMs: 0, graceMs: takeOverGraceMs },
+  { sessionTimeoutMs: 10_000, graceMs: takeOverGraceMs },
+  { sessionTimeoutMs: 50_000, graceMs: 50_000 },
+])("an inherited producer that stays away is aborted: %j", async ({ graceMs, ...options }) => {
+  const { cluster } = await inherit(options);
+  await cluster.time.advance(graceMs - 1_000);
+  expect(await cluster.transactionState()).toBe("Ongoing");
+  await cluster.time.advance(2_000);
+  expect(await cluster.contentOf(cluster.a)).toEqual(["x", "<abort>"]);
+});
+
+test("an inherited producer that is slow to reconnect keeps its transaction", async () => {
+  const { cluster, producer } = await inherit();
+  await cluster.time.advance(takeOverGraceMs - 1_000);
+  await connect(cluster, producer);
+  await cluster.time.advance(takeOverGraceMs);
+  expect(await producer.end("commit")).toBeNull();
+});
+
+test("an inherited producer of Kafka's clients has its whole transaction timeout", async () => {
+  const { cluster, producer } = await inherit({ hasSession: false });
+  await cluster.time.advance(2 * takeOverGraceMs);
+  expect(await producer.end("commit")).toBeNull();
 });
 
 test("a stream ends when its broker stops coordinating", async () => {

@@ -69,9 +69,9 @@ export class TransactionCluster extends TestCluster {
 
   async producer(
     version: TransactionVersion,
-    { hasSession = false, id = transactionalId } = {},
+    { hasSession = false, id = transactionalId, transactionTimeoutMs = 10_000 } = {},
   ): Promise<TestProducer> {
-    const request = { transactionalId: id, transactionTimeoutMs: 10_000, known: null, hasSession };
+    const request = { transactionalId: id, transactionTimeoutMs, known: null, hasSession };
     const identity = await this.retry((transactions) => transactions.init(request, call));
     if (isFailure(identity)) throw new Error(identity.message);
     return new TestProducer(this, { transactionalId: id, ...identity }, version);

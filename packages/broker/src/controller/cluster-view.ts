@@ -57,6 +57,7 @@ import type {
   TopicDescription,
   TopicState,
 } from "../api.ts";
+import { takeOverGraceMs } from "../limits.ts";
 import type { ActiveController } from "./active-controller.ts";
 import { withDefaultsOfNewTopic } from "./described-defaults.ts";
 import type { Endpoint } from "../ports/ports.ts";
@@ -240,6 +241,12 @@ export class ClusterView implements MetadataView {
   consumerSessionTimeoutMs(groupId: string): Millis {
     const own = groupConfigValue(this.image, { groupId, key: "consumer.session.timeout.ms" });
     return own ?? this.setting("group.consumer.session.timeout.ms");
+  }
+
+  /** The session timeout that an operator has chosen, or else `takeOverGraceMs`. */
+  get takeOverSessionMs(): Millis {
+    const key = "group.consumer.session.timeout.ms";
+    return this.isSettingChosen(key) ? this.setting(key) : takeOverGraceMs;
   }
 
   /** Returns a share group's settings. They are cached, because every ShareFetch reads them. */

@@ -21,7 +21,7 @@ import type { MemberName, MemberSession, MemberEvents } from "./api.ts";
 // A member that keeps a session open to its coordinator does not need to poll for changes, and its
 // failure is noticed when its connection closes. Sessions only speed things up: the
 // group still makes every decision through ordinary heartbeats. A new coordinator has seen no
-// connection close, so it gives every member its session timeout
+// connection close, so it waits until a member's session expires
 // (docs/design/consumer-groups.md#dead-members).
 
 export interface MemberSessionsHost {

@@ -9,6 +9,7 @@ export function groupSettingsOf(view: ClusterView): GroupSettings {
     initialRebalanceDelayMs: view.setting("group.initial.rebalance.delay.ms"),
     groupSizeMax: view.setting("group.max.size"),
     consumerSessionTimeoutMs: view.setting("group.consumer.session.timeout.ms"),
+    takeOverSessionMs: view.takeOverSessionMs,
     consumerHeartbeatIntervalMs: view.setting("group.consumer.heartbeat.interval.ms"),
     consumerGroupSizeMax: view.setting("group.consumer.max.size"),
     shareSessionTimeoutMs: view.setting("group.share.session.timeout.ms"),

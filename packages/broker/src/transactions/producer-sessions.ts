@@ -1,4 +1,4 @@
-import { type Failure, failure, type Timer, type Timers } from "@sordini/base";
+import { type Failure, failure, type Millis, type Timer, type Timers } from "@sordini/base";
 import type { TransactionImage } from "@sordini/coordinators/transactions";
 import { producerGraceMs } from "../limits.ts";
 import type { ProducerSession, ProducerSessionEvents } from "./api.ts";
@@ -7,6 +7,8 @@ export interface ProducerSessionsHost {
   readonly timers: Timers;
   /** Returns the latest image, including changes that have not committed yet. */
   readonly image: () => TransactionImage;
+  /** Returns the grace period of a producer that has not connected to this coordinator yet. */
+  readonly inheritedGraceMs: () => Millis;
   /** Aborts the id's open transaction. */
   readonly onAbandoned: (transactionalId: string) => void;
 }
@@ -30,11 +32,13 @@ export class ProducerSessions {
 
   /**
    * A new coordinator has seen no connection close, and cannot tell a busy producer from a dead
-   * one. Until a producer connects, only its transaction timeout applies.
+   * one. Until a producer connects, it therefore has a much longer grace period.
    */
   takeOver(): void {
     for (const [transactionalId, { hasSession }] of this.#host.image().ids) {
-      if (hasSession) this.#inherited.add(transactionalId);
+      if (!hasSession) continue;
+      this.#inherited.add(transactionalId);
+      this.updateGracePeriod(transactionalId);
     }
   }
 
@@ -69,8 +73,7 @@ export class ProducerSessions {
 
   /** Starts or cancels the id's grace period. Call it whenever the id's state may have changed. */
   updateGracePeriod(transactionalId: string): void {
-    if (this.#inherited.has(transactionalId)) return;
-    const { timers, image, onAbandoned } = this.#host;
+    const { timers, image, inheritedGraceMs, onAbandoned } = this.#host;
     const metadata = image().ids.get(transactionalId);
     const needsSession = metadata?.state === "Ongoing" && metadata.hasSession;
     if (!needsSession || this.#sessions.has(transactionalId)) {
@@ -79,7 +82,8 @@ export class ProducerSessions {
       return;
     }
     if (this.#abandoned.has(transactionalId)) return;
-    const timer = timers.after(producerGraceMs, () => {
+    const graceMs = this.#inherited.has(transactionalId) ? inheritedGraceMs() : producerGraceMs;
+    const timer = timers.after(graceMs, () => {
       this.#abandoned.delete(transactionalId);
       onAbandoned(transactionalId);
     });

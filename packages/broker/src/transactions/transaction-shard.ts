@@ -25,11 +25,12 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import { Conditions } from "../admission/conditions.ts";
 import type { Shard } from "../coordinator/shard.ts";
 import type { CoordinatorPlan, ShardHandler, StateChange } from "../coordinator/state-machine.ts";
+import { takeOverGraceMs } from "../limits.ts";
 import type { MarkerSender } from "./marker-sender.ts";
 import { ProducerSessions } from "./producer-sessions.ts";
 
 export interface TransactionShardOptions {
-  readonly view: Pick<ClusterView, "image">;
+  readonly view: Pick<ClusterView, "image" | "takeOverSessionMs">;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly wheel: DeadlineWheel;
@@ -56,6 +57,7 @@ export class TransactionShard implements ShardHandler<TransactionTypes> {
     this.sessions = new ProducerSessions({
       ...options,
       image: () => shard.state.image,
+      inheritedGraceMs: () => Math.max(takeOverGraceMs, options.view.takeOverSessionMs),
       onAbandoned: (transactionalId) => {
         void shard.execute({ kind: "abortTransaction", transactionalId, cause: "sessionLost" });
       },

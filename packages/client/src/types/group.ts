@@ -27,6 +27,9 @@ export interface GroupOptions {
    * partition counts. "copartitioned" does both, which suits consumers that keep state. Default:
    * "uniform".
    *
+   * After a change of the coordinator, a "copartitioned" member without an `instanceId` must
+   * reconnect within 25 s instead of 45 s, unless the session timeout is set on the brokers.
+   *
    * On Kafka and in a classic group, "copartitioned" means "range". In a classic group, "uniform"
    * means cooperative-sticky, or else range or round robin if other members support only those.
    */

@@ -10,6 +10,8 @@ export interface GroupSettings {
   readonly groupSizeMax: number;
   /** The session timeout in consumer groups, whose members cannot choose their own. */
   readonly consumerSessionTimeoutMs: Millis;
+  /** Replaces it for a copartitioned member's first heartbeat at a new coordinator. */
+  readonly takeOverSessionMs: Millis;
   readonly consumerHeartbeatIntervalMs: Millis;
   /** The most members that a consumer group may have. */
   readonly consumerGroupSizeMax: number;

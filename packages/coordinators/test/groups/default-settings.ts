@@ -7,6 +7,7 @@ export const defaultSettings: GroupSettings & { readonly memberBytesMax: number 
   initialRebalanceDelayMs: 3_000, // group.initial.rebalance.delay.ms
   groupSizeMax: 0x7fff_ffff, // group.max.size
   consumerSessionTimeoutMs: 45_000, // group.consumer.session.timeout.ms
+  takeOverSessionMs: 25_000,
   consumerHeartbeatIntervalMs: 5_000, // group.consumer.heartbeat.interval.ms
   defaultAssignor: "uniform", // group.consumer.assignors
   consumerGroupSizeMax: 0x7fff_ffff, // group.consumer.max.size

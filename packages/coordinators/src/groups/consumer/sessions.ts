@@ -3,14 +3,18 @@ import type { PersistentMap } from "@sordini/metadata";
 import type { Draft } from "../draft.ts";
 import { setPreference } from "./preferences.ts";
 import { mustReconcile } from "./reconcile.ts";
-import { sessionTimeoutMsOf } from "./timeouts.ts";
+import { sessionTimeoutMsOf, takeOverSessionMsOf } from "./timeouts.ts";
 
 /** Renews the member's session, and starts its rebalance timeout if it has a step to complete. */
-export function renewSession(draft: Draft, memberId: string): void {
+export function renewSession(
+  draft: Draft,
+  memberId: string,
+  timeoutMsOf = sessionTimeoutMsOf,
+): void {
   const { sessions, now, consumerGroup } = draft;
   const { deadlines, rebalanceDeadlines } = sessions;
   const member = consumerGroup?.members.get(memberId);
-  const { sessionTimeoutMs = sessionTimeoutMsOf(draft) } = member?.classicMemberMetadata ?? {};
+  const { sessionTimeoutMs = timeoutMsOf(draft) } = member?.classicMemberMetadata ?? {};
   const deadline = now + sessionTimeoutMs;
   const mustAct = consumerGroup !== undefined && mustReconcile(consumerGroup, memberId);
   const actBy = rebalanceDeadlines.get(memberId) ?? now + (member?.rebalanceTimeoutMs ?? 0);
@@ -42,9 +46,20 @@ export function endSession(draft: Draft, memberId: string): void {
 export function expiredMembers(draft: Draft): readonly string[] {
   const members = draft.consumerGroup?.members.keys() ?? [];
   const known = draft.sessions.deadlines;
-  for (const memberId of members) if (!known.has(memberId)) renewSession(draft, memberId);
+  for (const memberId of members) if (!known.has(memberId)) inheritSession(draft, memberId);
   const { deadlines, rebalanceDeadlines } = draft.sessions;
   const hasExpired = (times: PersistentMap<string, Millis>, memberId: string) =>
     (times.get(memberId) ?? Infinity) <= draft.now;
   return members.filter((id) => hasExpired(deadlines, id) || hasExpired(rebalanceDeadlines, id));
+}
+
+/**
+ * A copartitioned member, such as a Streams instance, is normally removed when its connection
+ * closes, which a new coordinator cannot have seen. It gets a shorter first session, unless it is
+ * static, since those keep their partitions through a restart.
+ */
+function inheritSession(draft: Draft, memberId: string): void {
+  const member = draft.consumerGroup?.members.get(memberId);
+  const isShort = member?.serverAssignor === "copartitioned" && member.instanceId === null;
+  renewSession(draft, memberId, isShort ? takeOverSessionMsOf : sessionTimeoutMsOf);
 }

@@ -8,6 +8,12 @@ export function sessionTimeoutMsOf({ groupId, context }: Draft): Millis {
   return own ?? context.settings.consumerSessionTimeoutMs;
 }
 
+/** Like `sessionTimeoutMsOf`, for the first heartbeat of a copartitioned member after a failover. */
+export function takeOverSessionMsOf({ groupId, context }: Draft): Millis {
+  const own = groupConfigValue(context.cluster, { groupId, key: "consumer.session.timeout.ms" });
+  return own ?? context.settings.takeOverSessionMs;
+}
+
 /** Returns the heartbeat interval from the group's config, or else from the broker's settings. */
 export function heartbeatIntervalMsOf({ groupId, context }: Draft): Millis {
   const own = groupConfigValue(context.cluster, { groupId, key: "consumer.heartbeat.interval.ms" });
