@@ -31,6 +31,8 @@ and codes. Everything else may change, such as the calls that only previews use.
 The SDK sends the software name \`${wire.sdkSoftwareName}\` in ApiVersions, and a Sordini broker
 confirms with the field \`isSordini\`. Only such a connection carries private API keys and tagged
 fields, so other clients never see them. The name grants no permission.
+If the SDK's request contains too much, the broker keeps the connection open, and responds with the
+bitwise complement of the correlation id, followed by the reason as a string with an int16 length.
 Nodes speak gRPC to each other, and the repository's \`proto/\` directory defines those messages.
 
 ${generatedNote("scripts/docs/private-protocol.ts")}

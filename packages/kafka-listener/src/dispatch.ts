@@ -10,11 +10,13 @@ import type { OperationName } from "@sordini/broker";
 import {
   type Api,
   decodeRequest,
+  encodeRefusal,
   encodeResponse,
   type IncomingRequest,
   openRequest,
   type RequestOf,
   type ResponseOf,
+  TooLargeError,
 } from "@sordini/wire";
 import { ClosingError } from "./connections/closing-error.ts";
 import type { EncodedResponse, Pipelining } from "./connections/connection.ts";
@@ -45,12 +47,14 @@ export type ConnectionContext = Pick<
   | "member"
   | "pending"
   | "throttle"
+  | "requestBytesMax"
 > & { readonly gate: Pick<RequestGate, "charge"> };
 
 /**
  * Decodes a request, runs its handler and encodes the response. Throws or rejects with a
  * MalformedError if the API key, the version or the body is invalid, and with a ClosingError if the
- * client must log in first. As in Kafka, both close the connection.
+ * client must log in first. As in Kafka, both close the connection. Only the SDK gets a refusal
+ * instead if its request contains too much.
  */
 export function dispatch(
   frame: Uint8Array,
@@ -59,6 +63,29 @@ export function dispatch(
 ): Promise<EncodedResponse | null> | EncodedResponse | null {
   if (shared.login.expectsRawMessage) return shared.login.serveRawMessage(frame);
   const incoming = openRequest(frame);
+  const refuse = (error: unknown): EncodedResponse => {
+    if (!(error instanceof TooLargeError && shared.login.isSdk)) throw error;
+    return { parts: encodeRefusal(incoming.header.correlationId, error.message) };
+  };
+  try {
+    return serve(incoming, shared, { pipelining, sizeBytes: frame.length, refuse });
+  } catch (error) {
+    return refuse(error);
+  }
+}
+
+interface Serving {
+  readonly pipelining: Pipelining;
+  readonly sizeBytes: number;
+  /** Returns the response to a handler's error, or throws it. */
+  readonly refuse: (error: unknown) => EncodedResponse;
+}
+
+function serve(
+  incoming: IncomingRequest,
+  shared: ConnectionContext,
+  { pipelining, sizeBytes, refuse }: Serving,
+): Promise<EncodedResponse | null> | EncodedResponse {
   const { apiKey, apiVersion, clientId } = incoming.header;
   const handler = handlersOf(shared).get(apiKey);
   if (handler === undefined) {
@@ -85,6 +112,7 @@ export function dispatch(
     member: shared.member,
     pending: shared.pending,
     throttle: shared.throttle,
+    requestBytesMax: shared.requestBytesMax,
     handlers: () => handlersOf(shared),
     version: apiVersion,
     pipelining,
@@ -96,7 +124,7 @@ export function dispatch(
   };
   const entries = incoming.body.entryCount + (handler.entriesOf?.(request) ?? 0);
   // The broker has a budget for the bytes of a Produce request once its handler has started.
-  const frameBytes = requestOverheadBytes + frame.length;
+  const frameBytes = requestOverheadBytes + sizeBytes;
   const hasOwnBudget = apiKey === produceKey;
   const handled = handleWhenReady(handler, request, {
     context,
@@ -108,7 +136,7 @@ export function dispatch(
     const api = apiOf(handler, shared);
     const parts = encodeOrClose(api, incoming, withThrottleTime(response, context));
     return onSent === undefined ? { parts } : { parts, onSent };
-  });
+  }, refuse);
 }
 
 function handlersOf({ controller, login }: ConnectionContext): ReadonlyMap<number, Handler> {

@@ -21,7 +21,7 @@ export const requestOverheadBytes = 4 << 10;
  * decoded request takes up to 50 times its size. The broker core counts Produce requests.
  */
 export const inFlightPauseBytes = 8 << 20;
-/** Above this many bytes the largest connection is closed. One connection may use half of them. */
+/** Above this many bytes the largest connection is closed. It fits two of the largest requests. */
 export const inFlightBytesMax = 4 * inFlightPauseBytes;
 /** The estimated memory of all decoded requests whose handlers have not ended. */
 export const decodedBytesMax = 256 << 20;

@@ -13,6 +13,7 @@ import {
   type ConnectionAdmission,
   type ConnectionIdentity,
 } from "@sordini/security";
+import { plainRequestBytesMax } from "@sordini/wire";
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
 import { BoundMember } from "./connections/bound-member.ts";
 import { isProduce } from "./connections/frames.ts";
@@ -56,7 +57,7 @@ export function createRequestBudgets(): RequestBudgets {
     eviction: {
       subject: "Requests in flight",
       total: limits.inFlightBytesMax,
-      perClient: limits.inFlightBytesMax / 2,
+      perClient: plainRequestBytesMax,
     },
   });
   return {
@@ -143,7 +144,7 @@ export class KafkaServer {
     const gate = new RequestGate(broker, login, budgets);
     const { throttle } = gate;
     const member = new BoundMember();
-    const node = { broker, clock, controller: this.#controller, gate };
+    const node = { broker, clock, controller: this.#controller, gate, requestBytesMax };
     const shared = { ...node, fetchSessions, member, pending, login, throttle, timers, isClosed };
     const connection: Connection = new Connection({
       transport,

@@ -91,6 +91,23 @@ export function decodeResponse<A extends Api>(api: A, apiVersion: number, frame:
   return { correlationId, response };
 }
 
+/**
+ * Encodes the frame that tells the SDK that its request is too large. Few responses have a field
+ * for that, so it consists of the complement of the correlation id and the reason.
+ */
+export function encodeRefusal(correlationId: number, reason: string): Uint8Array[] {
+  writer.reset();
+  writer.int32(0).int32(~correlationId);
+  encodeString(writer, reason);
+  return finished();
+}
+
+/** Returns the reason if `frame` is the refusal of this request, or else null. */
+export function decodeRefusal(correlationId: number, frame: Uint8Array): string | null {
+  const reader = new MessageReader(frame);
+  return reader.int32() === ~correlationId ? decodeString(reader) : null;
+}
+
 const apiVersionsKey = 18;
 
 // ApiVersions always uses the old header, because the client does not know our versions yet.

@@ -3,6 +3,7 @@ export * from "./apis.ts";
 export * from "./frames.ts";
 export { layoutOf } from "./layout.ts";
 export * from "./limits.ts";
+export { TooLargeError } from "./message-reader.ts";
 export { operationsOmitted } from "./messages/shared.ts";
 export type { Draft, Field, FieldType, Message } from "./schema.ts";
 export { firstPrivateNumber } from "./schema.ts";

@@ -31,3 +31,6 @@ export const textBytesPerRequestMax = 16 << 20;
  * pieces. An extra piece costs the socket about as much as copying this many bytes.
  */
 export const copiedBytesMax = 2048;
+
+/** The size of a client's request, unless it is Produce or RestoreRecords, which carry batches. */
+export const plainRequestBytesMax = 16 << 20;

@@ -7,6 +7,9 @@ import {
   textBytesPerRequestMax,
 } from "./limits.ts";
 
+/** Thrown for a message that may be well-formed, but contains too much. */
+export class TooLargeError extends MalformedError {}
+
 /** Reads the fields of one message, and limits the total number of array entries. */
 export class MessageReader extends ByteReader {
   #entriesMax = entriesMax;
@@ -40,7 +43,7 @@ export class MessageReader extends ByteReader {
     }
     this.#entries += count;
     if (this.#entries > this.#entriesMax) {
-      throw new MalformedError(`The message has more than ${this.#entriesMax} entries`);
+      throw new TooLargeError(`The message has more than ${this.#entriesMax} entries`);
     }
   }
 
@@ -63,6 +66,6 @@ export class MessageReader extends ByteReader {
 
   #check(count: number, max: number, what: string): void {
     if (count <= max || this.#namesMax === null) return;
-    throw new MalformedError(`The request has more than ${max} ${what}. Send smaller requests.`);
+    throw new TooLargeError(`The request has more than ${max} ${what}. Send smaller requests.`);
   }
 }

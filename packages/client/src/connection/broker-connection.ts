@@ -1,6 +1,13 @@
-import { errorName, type Timer } from "@sordini/base";
+import { errorName, type Timer, totalBytesOf } from "@sordini/base";
 import { ConnectError, type SaslOptions, secureStepMsMax } from "@sordini/security";
-import { type Api, apis, decodeResponse, encodeRequest, sdkSoftwareName } from "@sordini/wire";
+import {
+  type Api,
+  apis,
+  decodeRefusal,
+  decodeResponse,
+  encodeRequest,
+  sdkSoftwareName,
+} from "@sordini/wire";
 import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import { Deadline } from "../runtime/deadline.ts";
@@ -9,6 +16,7 @@ import { type Socket, targetOf } from "../runtime/sockets.ts";
 import { Capabilities } from "./capabilities.ts";
 import {
   checkLoginNotRequired,
+  checkLoginSize,
   type Exchange,
   logIn,
   prepareLogin,
@@ -132,8 +140,9 @@ export class BrokerConnection {
   /**
    * Sends a request and returns its response, whose error codes the caller must check. Rejects with
    * ConnectionError, AuthenticationError or TimeoutError (see `wasNotSent`), with
-   * UNSUPPORTED_VERSION if the broker lacks the API, or with INVALID_REQUEST if the body cannot be
-   * encoded. A timeout closes the connection if the request had been sent.
+   * UNSUPPORTED_VERSION if the broker lacks the API, with INVALID_REQUEST if the body cannot be
+   * encoded, or with MESSAGE_TOO_LARGE if it exceeds a limit of Sordini, which leaves the connection
+   * open. A timeout closes the connection if the request had been sent.
    */
   request<A extends Api>(request: Request<A>): Promise<Response<A>> {
     return this.#start(request, "request");
@@ -212,6 +221,7 @@ export class BrokerConnection {
       timer.cancel();
       this.#secretTimer = null;
     });
+    if (this.#capabilities?.isSordini) checkLoginSize(login);
     if (this.#state === "ready") this.#state = "loggingIn";
     const lifetimeMs = (await logIn(this.#exchange, login)) || Infinity;
     const nowMs = clock.monotonicMs();
@@ -271,12 +281,19 @@ export class BrokerConnection {
       const message = `Cannot encode the ${api.name} request: ${(cause as Error).message}`;
       return this.#settle(pending).reject(new SordiniError("INVALID_REQUEST", message, { cause }));
     }
+    // The limits apply to the frame without its length prefix.
+    const excess = this.#capabilities?.checkSize(api, totalBytesOf(parts) - 4) ?? null;
+    if (excess !== null) return this.#refuse(pending, excess);
     const isOneWay = pending.kind === "oneWay";
     if (!isOneWay) this.#sent.set(correlationId, pending);
     const onWritten = isOneWay
       ? () => this.#settle(pending).resolve(undefined as never)
       : undefined;
     this.#failOnError(() => this.#socket?.write(parts, onWritten));
+  }
+
+  #refuse(pending: Pending, reason: string): void {
+    this.#settle(pending).reject(new SordiniError("MESSAGE_TOO_LARGE", reason));
   }
 
   #versionOf(request: Request<Api>): number | null {
@@ -295,6 +312,11 @@ export class BrokerConnection {
     const [oldest] = this.#sent;
     if (oldest === undefined) throw new Error("it sent a response without a request");
     const [expectedId, pending] = oldest;
+    const refusal = this.#capabilities?.isSordini ? decodeRefusal(expectedId, frame) : null;
+    if (refusal !== null) {
+      this.#sent.delete(expectedId);
+      return this.#refuse(pending, refusal);
+    }
     const api = this.#schemaOf(pending.request.api);
     const { correlationId, response } = decodeResponse(api, pending.version, frame);
     if (correlationId !== expectedId) throw new Error("it sent a response to another request");

@@ -1,4 +1,4 @@
-import type { Api, apis } from "@sordini/wire";
+import { type Api, apis, plainRequestBytesMax, restoreRecords } from "@sordini/wire";
 import type { Response, VersionRange } from "./request.ts";
 
 type Announced = Response<typeof apis.apiVersions>;
@@ -9,10 +9,14 @@ export class Capabilities {
   readonly isSordini: boolean;
   /** Empty on Kafka, and on a listener that requires a login. */
   readonly clusterId: string;
+  /** `socket.request.max.bytes`, or Infinity if the broker does not announce it, like Kafka. */
+  readonly requestBytesMax: number;
   readonly #versions: ReadonlyMap<number, Announced["apiKeys"][number]>;
   readonly #features: Announced["finalizedFeatures"];
 
-  constructor({ isSordini = false, clusterId = "", apiKeys, finalizedFeatures }: Announced) {
+  constructor(announced: Announced) {
+    const { isSordini = false, clusterId = "", apiKeys, finalizedFeatures } = announced;
+    this.requestBytesMax = announced.requestBytesMax || Infinity;
     this.isSordini = isSordini;
     this.clusterId = clusterId;
     this.#versions = new Map(apiKeys.map((each) => [each.apiKey, each]));
@@ -26,6 +30,22 @@ export class Capabilities {
     const highest = Math.min(versions[1], announced.maxVersion, range.maxVersion ?? Infinity);
     const lowest = Math.max(versions[0], announced.minVersion, range.minVersion ?? 0);
     return highest >= lowest ? highest : null;
+  }
+
+  /** Returns why the broker would close the connection for a request of this size, or null. */
+  checkSize({ key, name }: Api, sizeBytes: number): string | null {
+    const hasBatches = key === apis.produce.key || key === restoreRecords.key;
+    if (this.isSordini && !hasBatches && sizeBytes > plainRequestBytesMax) {
+      return (
+        `The ${name} request has ${sizeBytes} bytes, but may have at most ` +
+        `${plainRequestBytesMax}. Send less at a time.`
+      );
+    }
+    if (sizeBytes <= this.requestBytesMax) return null;
+    return (
+      `The ${name} request has ${sizeBytes} bytes, but the broker's socket.request.max.bytes is ` +
+      `${this.requestBytesMax}. Send less at a time, or raise that setting and restart the brokers.`
+    );
   }
 
   /** Returns the finalized level of a feature such as `transaction.version`, or 0 (KIP-584). */

@@ -2,6 +2,7 @@ import { errorName } from "@sordini/base";
 import { ConnectError, type SaslOptions } from "@sordini/security";
 import type { LoginExchange } from "@sordini/security/sasl-client";
 import { type Api, apis } from "@sordini/wire";
+import { loginBytesMax } from "../limits.ts";
 import type { Body, Response } from "./request.ts";
 
 /** Sends a request ahead of those that wait for the login. */
@@ -23,6 +24,16 @@ export function secretUnavailable({ mechanism }: SaslOptions, reason: string): C
   return new ConnectError(
     "secretUnavailable",
     `the client could not get its ${secret} (${reason})`,
+  );
+}
+
+/** Throws a ConnectError if Sordini would close the connection instead of responding. */
+export function checkLoginSize({ firstMessage: { length } }: LoginExchange): void {
+  if (length <= loginBytesMax) return;
+  throw new ConnectError(
+    "loginFailed",
+    `the login has ${length} bytes, but may have at most ${loginBytesMax}; use a shorter token ` +
+      "or password",
   );
 }
 

@@ -68,6 +68,8 @@ export class ProduceConnection {
   readonly #connection: BrokerConnection;
   /** The batches of each request that awaits its response, oldest first, and its timeout. */
   readonly #unanswered = new Map<readonly Attempt[], Millis>();
+  /** The unanswered requests that were too large to send, and wait for those ahead of them. */
+  readonly #refused = new Map<readonly Attempt[], SordiniError>();
   /** When the wait for the next response began, on the running clock. */
   #silentSinceMs: Millis = 0;
   /** The sum of `uploadMs` over the unanswered requests. */
@@ -95,6 +97,14 @@ export class ProduceConnection {
     if (capabilities === null) return false;
     const limit = capabilities.isSordini ? concurrentProduceRequestsMax : serialProduceRequestsMax;
     return this.#unanswered.size < (this.throttle === null ? limit : 1);
+  }
+
+  /**
+   * The most bytes of batches that may share a request. Only a single batch may approach the
+   * broker's limit, because each one adds a topic's name, and a refusal counts against all.
+   */
+  get sharedBytesMax(): number {
+    return (this.#connection.capabilities?.requestBytesMax ?? Infinity) / 8;
   }
 
   get unanswered(): readonly Attempt[] {
@@ -138,11 +148,13 @@ export class ProduceConnection {
     if (this.#unanswered.size === 0) this.#silentSinceMs = this.#options.runningClock.nowMs();
     this.#unanswered.set(attempts, timeoutMs);
     const onError = guard.wrap((error: SordiniError) => {
+      if (error.code === "MESSAGE_TOO_LARGE") {
+        this.#refused.set(attempts, error);
+        return this.#failRefused();
+      }
       this.close(error);
       // The connection had already closed while this request was being assembled.
-      if (!this.#unanswered.delete(attempts)) return;
-      const failure = { error, currentLeader: null, checksDuplicatesFirst: false };
-      for (const attempt of attempts) this.#options.events.onFailed(attempt, failure);
+      if (this.#unanswered.delete(attempts)) this.#fail(attempts, error);
     });
     if (acks === 0) {
       const onWritten = guard.wrap(() => this.#onWritten(attempts));
@@ -171,6 +183,7 @@ export class ProduceConnection {
     const { events } = this.#options;
     for (const attempt of attempts) events.onStored(attempt, -1);
     events.onCompleted(0);
+    this.#failRefused();
   }
 
   #onResponse(attempts: readonly Attempt[], response: ProduceResponse): void {
@@ -196,6 +209,26 @@ export class ProduceConnection {
       else events.onFailed(attempt, this.#failureOf(attempt, result, response));
     }
     events.onCompleted(throttleTimeMs);
+    this.#failRefused();
+  }
+
+  /** Reports refusals in the order of the requests, as if the leader had responded with them. */
+  #failRefused(): void {
+    if (this.#refused.size === 0) return;
+    for (const attempts of this.#unanswered.keys()) {
+      const error = this.#refused.get(attempts);
+      if (error === undefined) return;
+      this.#refused.delete(attempts);
+      this.#unanswered.delete(attempts);
+      this.#uploadsMs -= uploadMs(attempts);
+      this.#fail(attempts, error);
+      this.#options.events.onCompleted(0);
+    }
+  }
+
+  #fail(attempts: readonly Attempt[], error: SordiniError): void {
+    const failure = { error, currentLeader: null, checksDuplicatesFirst: false };
+    for (const attempt of attempts) this.#options.events.onFailed(attempt, failure);
   }
 
   #failureOf(

@@ -18,10 +18,10 @@ export interface ProduceFailure {
   readonly checksDuplicatesFirst: boolean;
 }
 
-/** Adds advice to a MESSAGE_TOO_LARGE error for a single record. */
+/** Adds advice to a topic's MESSAGE_TOO_LARGE error. That of a whole request has its own. */
 export function withSizeAdvice(error: SordiniError): SordiniError {
   const { code, topic, partition } = error;
-  if (code !== "MESSAGE_TOO_LARGE") return error;
+  if (code !== "MESSAGE_TOO_LARGE" || topic === undefined) return error;
   const message =
     `The record is too large for topic "${topic}": ${error.message}; send a smaller record, or ` +
     "raise that limit with alterConfigs or `sordini topic alter`";

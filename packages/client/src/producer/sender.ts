@@ -209,7 +209,8 @@ export class Sender {
     if (attempt === null) return;
     this.#unlist(queue);
     let request = requests.get(connection) ?? { attempts: [], bytes: 0 };
-    if (request.bytes + attempt.bytes.length > requestBytes && request.bytes > 0) {
+    const bytesMax = Math.min(requestBytes, connection.sharedBytesMax);
+    if (request.bytes + attempt.bytes.length > bytesMax && request.bytes > 0) {
       this.#send(connection, request.attempts);
       request = { attempts: [], bytes: 0 };
     }

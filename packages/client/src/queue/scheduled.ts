@@ -1,4 +1,11 @@
-import { Fifo, type Millis, randomUuid, stringBytesMax, utf8Encode } from "@sordini/base";
+import {
+  coordinatorBatchBytesMax,
+  Fifo,
+  type Millis,
+  randomUuid,
+  stringBytesMax,
+  utf8Encode,
+} from "@sordini/base";
 import type { RecordBytes } from "@sordini/records";
 import type { alterSchedule } from "@sordini/wire";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
@@ -114,6 +121,16 @@ export class ScheduledRecords {
   #enqueue(change: Change, options: CallOptions): Promise<Result> {
     const { signal } = options;
     signal?.throwIfAborted();
+    const sizeBytes = sizeOf(change);
+    if (sizeBytes > coordinatorBatchBytesMax) {
+      throw new SordiniError(
+        "MESSAGE_TOO_LARGE",
+        `The job takes ${sizeBytes} bytes, but one with an id, a delay or a cron expression may ` +
+          `have at most ${coordinatorBatchBytesMax}, whatever the topic allows. Store its ` +
+          "content elsewhere and add a reference, or add it without those options.",
+        { topic: this.#topic },
+      );
+    }
     if (this.#waitingBytes >= waitingBytesMax) {
       throw new SordiniError(
         "THROTTLING_QUOTA_EXCEEDED",
@@ -123,7 +140,6 @@ export class ScheduledRecords {
       );
     }
     const { promise, resolve, reject } = Promise.withResolvers<Result>();
-    const sizeBytes = sizeOf(change);
     this.#waiting.push({ ...options, change, sizeBytes, resolve, reject });
     this.#waitingBytes += sizeBytes;
     if (!this.#isSending) void this.#sendAll();

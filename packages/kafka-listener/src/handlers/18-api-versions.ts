@@ -24,7 +24,8 @@ export const apiVersions = handler({
     login.isSdk = request.clientSoftwareName === sdkSoftwareName;
     const apiKeys = announcedBy(context.handlers());
     const namesCluster = login.isSdk && login.hasLoggedIn && context.controller === undefined;
-    const own = { isSordini: true, clusterId: namesCluster ? broker.metadata.clusterId : "" };
+    const clusterId = namesCluster ? broker.metadata.clusterId : "";
+    const own = { isSordini: true, clusterId, requestBytesMax: context.requestBytesMax };
     return { errorCode: 0, apiKeys, ...describeFeatures(cluster, version), ...own };
   },
 });

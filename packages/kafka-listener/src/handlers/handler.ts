@@ -53,6 +53,8 @@ export interface Context<Name extends OperationName = never> extends RequestCont
   /** Set only on a controller listener, where `broker` is the same object. */
   readonly controller?: ControllerApi | undefined;
   readonly version: number;
+  /** `socket.request.max.bytes`. */
+  readonly requestBytesMax: number;
   readonly clock: Clock;
   readonly timers: Timers;
   /** Whether the connection has closed since the request started. */

@@ -1,5 +1,5 @@
-import { MalformedError } from "@sordini/base";
 import { topicNameLengthMax } from "@sordini/metadata";
+import { TooLargeError } from "@sordini/wire";
 import { overlongNameEntriesMax } from "../limits.ts";
 
 /** A topic of a request, with the partitions that the request lists for it. */
@@ -16,7 +16,7 @@ export function checkTopicNameLengths(topics: readonly ListedTopic[]): void {
 }
 
 /**
- * Throws MalformedError if a request lists many entries under names that are too long for a topic.
+ * Throws TooLargeError if a request lists many entries under names that are too long for a topic.
  * A request sends each name once, but handlers process it once for each entry, so a small request
  * could otherwise cost gigabytes of memory and minutes of work.
  */
@@ -29,7 +29,7 @@ export function checkNameRepeats(
     if (name.length > topicNameLengthMax) total += count;
   }
   if (total <= overlongNameEntriesMax) return;
-  throw new MalformedError(
+  throw new TooLargeError(
     `The request lists ${total} ${entries} under names of more than ${topicNameLengthMax} ` +
       `characters, but at most ${overlongNameEntriesMax} are allowed`,
   );

@@ -30,5 +30,7 @@ export const apiVersions = api({
     isSordini: privateField(1, bool()),
     /** It saves the SDK a Metadata request. It is empty until the client has logged in. */
     clusterId: privateField(2, string()),
+    /** The broker's `socket.request.max.bytes`, so that the SDK sends no larger request. */
+    requestBytesMax: privateField(3, int32()),
   },
 });
