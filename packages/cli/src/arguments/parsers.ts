@@ -41,6 +41,11 @@ export function wholeNumber(
 /** Parses the id of a broker or controller. */
 export const parseNodeId = wholeNumber(0, 2 ** 31 - 1);
 
+/** Parses the values of a variadic argument, each of which may be a list such as `1,2`. */
+export function parseNodeIds(text: string, previous: readonly number[] = []): number[] {
+  return [...new Set([...previous, ...text.split(",").map((id) => parseNodeId(id))])];
+}
+
 /** Parses a duration such as `500ms`, `30s`, `5m` or `1h`. A bare number means seconds. */
 export function duration(text: string): number {
   const ms = parseMilliseconds(/^\d+$/.test(text) ? `${text}s` : text);

@@ -1,11 +1,11 @@
 import type { Command } from "commander";
 import type { Admin, BrokerDescription } from "@sordini/client";
-import { parseNodeId } from "../arguments/parsers.ts";
+import { parseNodeIds } from "../arguments/parsers.ts";
 import { adminCommand, requireSordini, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { withProgress } from "../moves/command.ts";
-import { counted } from "../output/amounts.ts";
+import { drainedLine } from "../moves/progress.ts";
 import { write } from "../output/byte-sink.ts";
 import { pauseAfterPoll } from "../waiting/poll-pause.ts";
 
@@ -27,9 +27,7 @@ export function clusterResize(context: Context): Command {
       "The quorum's voters do not change. The command is safe to repeat.",
     examples: ["sordini cluster resize 1,2,3 --prepare", "sordini cluster resize 1,2,3"],
   })
-    .argument("<brokers>", "The ids of the brokers to keep or add, separated by commas", (text) =>
-      text.split(",").map((id) => parseNodeId(id)),
-    )
+    .argument("<brokers...>", "The ids of the brokers to keep or add", parseNodeIds)
     .option("--prepare", "Only drain the other brokers, and cancel the drains of the given ones")
     .action(async (wanted: number[], options: { readonly prepare?: true }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
@@ -82,50 +80,13 @@ async function wantedButDraining({ admin, wanted }: Resize): Promise<number[]> {
 async function drainOthers(resize: Resize): Promise<number[]> {
   const { context, admin, wanted } = resize;
   const { brokers } = await admin.describeCluster();
-  const others = brokers.filter(({ nodeId }) => !wanted.includes(nodeId));
-  if (others.length > 1) await checkReplicationFactors(admin, brokers.length - others.length);
-  await startDrains(admin, others);
+  const others = brokers.map(({ nodeId }) => nodeId).filter((nodeId) => !wanted.includes(nodeId));
+  if (others.length === 0) return [];
+  await admin.drainBroker(others);
   const howToContinue = "The drains continue. Run the command again to follow them.";
-  for (const { nodeId } of others) {
-    await withProgress(context, howToContinue, (options) => admin.waitForDrain(nodeId, options));
-    await report(resize, `broker ${nodeId} is drained`);
-  }
-  return others.map(({ nodeId }) => nodeId);
-}
-
-/** The controller would refuse only the last drain, when the others are already running. */
-async function checkReplicationFactors(admin: Admin, brokersLeft: number): Promise<void> {
-  const names = (await admin.listTopics()).map(({ name }) => name);
-  for (const { name, partitions } of await admin.describeTopics(names)) {
-    const factors = partitions.map(({ replicas, removing }) => replicas.length - removing.length);
-    const factor = factors.find((each) => each > brokersLeft);
-    if (factor === undefined) continue;
-    const left = counted(brokersLeft, "broker");
-    throw new UserError(
-      `topic ${name} has replication factor ${factor}, but only ${left} would remain. ` +
-        "Add a broker or lower the replication factor first.",
-    );
-  }
-}
-
-/**
- * Starts all drains together, so that replicas do not move to a broker that is leaving too. If the
- * controller refuses one drain, those that this call has started are cancelled.
- */
-async function startDrains(admin: Admin, brokers: readonly BrokerDescription[]): Promise<void> {
-  const started: BrokerDescription[] = [];
-  try {
-    for (const broker of brokers.filter(({ mode }) => mode !== "draining")) {
-      await admin.drainBroker(broker.nodeId);
-      started.push(broker);
-    }
-  } catch (error) {
-    for (const { nodeId, mode } of started) {
-      await admin.cancelDrain(nodeId);
-      if (mode === "maintenance") await admin.startMaintenance(nodeId);
-    }
-    throw error;
-  }
+  await withProgress(context, howToContinue, (options) => admin.waitForDrain(others, options));
+  await report(resize, drainedLine(others));
+  return others;
 }
 
 async function waitForBroker({ context, admin }: Resize, nodeId: number, event: "start" | "stop") {

@@ -60,7 +60,7 @@ export async function conclude(
 
 /**
  * Shows the progress of `wait` on stderr. A signal ends only the wait, so the user is then told
- * `howToContinue`.
+ * `howToContinue`. The wait fails if the work waits only for brokers that are down.
  */
 export async function withProgress<T>(
   context: Context,

@@ -1,6 +1,6 @@
 import type { CopyProgress, MoveProgress } from "@sordini/client";
 import type { Context } from "../context.ts";
-import { oneLine } from "../errors.ts";
+import { oneLine, UserError } from "../errors.ts";
 import { counted, inBytes, inTime } from "../output/amounts.ts";
 import { ProgressLine } from "../output/progress-line.ts";
 
@@ -11,6 +11,8 @@ const plainLineMs = 5_000;
 const printDelayMs = 1_000;
 /** A reason for waiting is printed again only if it has been absent for this long. */
 const repeatWaitMs = 30_000;
+/** A command waits this long for brokers that are down, in case they are only restarting. */
+const blockedMsMax = 10_000;
 
 /**
  * Shows the progress of moves on stderr: as a bar on a terminal, and otherwise as a line every few
@@ -24,6 +26,8 @@ export class ProgressDisplay {
   /** The reasons that were printed, and when each was last reported. */
   readonly #printedMs = new Map<string, number>();
   #nextLineMs: number;
+  /** Since when the work has waited only for brokers that are down. */
+  #blockedSinceMs: number | null = null;
   /** The largest total so far. The reported total shrinks, because it excludes finished moves. */
   #bytesTotal = 0;
 
@@ -33,9 +37,11 @@ export class ProgressDisplay {
     this.#bar = new ProgressLine(context.stderr, { quiet: false });
   }
 
+  /** Throws a UserError once the work has long been waiting only for brokers that are down. */
   show(progress: MoveProgress): void {
     const { stderr, now } = this.#context;
     this.#showNewWaits(progress.waits);
+    this.#checkBlocked(progress.blockedBy);
     const moveCount = progress.moves.length + progress.plannedCount;
     if (moveCount === 0) return this.clear();
     const text = [`${counted(moveCount, "move")} left`, ...amountsOf(progress)].join(", ");
@@ -50,6 +56,18 @@ export class ProgressDisplay {
 
   clear(): void {
     this.#bar.clear();
+  }
+
+  #checkBlocked(nodeIds: readonly number[]): void {
+    const nowMs = this.#context.now();
+    this.#blockedSinceMs = nodeIds.length === 0 ? null : (this.#blockedSinceMs ?? nowMs);
+    if (this.#blockedSinceMs === null || nowMs - this.#blockedSinceMs < blockedMsMax) return;
+    const [verb, them] = nodeIds.length === 1 ? ["is", "it"] : ["are", "them"];
+    throw new UserError(
+      `the remaining work waits only for ${brokersNamed(nodeIds)}, which ${verb} down. Start ` +
+        `${them}, and the work continues. If that is impossible, \`sordini cluster health\` ` +
+        "says what to do.",
+    );
   }
 
   #showNewWaits(waits: readonly string[]): void {
@@ -68,6 +86,16 @@ export class ProgressDisplay {
       this.#printedMs.set(wait, nowMs);
     }
   }
+}
+
+/** Returns "broker 2" or "brokers 2, 3". */
+export function brokersNamed(nodeIds: readonly number[]): string {
+  return `${nodeIds.length === 1 ? "broker" : "brokers"} ${nodeIds.join(", ")}`;
+}
+
+/** Returns "broker 2 is drained" or "brokers 2, 3 are drained". */
+export function drainedLine(nodeIds: readonly number[]): string {
+  return `${brokersNamed(nodeIds)} ${nodeIds.length === 1 ? "is" : "are"} drained`;
 }
 
 /** Formats a rate, or returns null if nothing is being copied. */

@@ -11,11 +11,11 @@ type Broker = Pick<BrokerDescription, "nodeId"> & Partial<BrokerDescription>;
  */
 async function resize(states: Broker[][], ...args: string[]) {
   const changes: string[] = [];
-  const recorded = (change: string) => async (nodeId?: number) => {
-    if (change === "drain" && nodeId === 3) {
+  const recorded = (change: string) => async (nodeIds?: number | number[]) => {
+    if (change === "drain" && [nodeIds].flat().includes(3)) {
       throw new SordiniError("INVALID_REPLICATION_FACTOR", "Cannot drain broker 3");
     }
-    changes.push(nodeId === undefined ? change : `${change} ${nodeId}`);
+    changes.push(nodeIds === undefined ? change : `${change} ${[nodeIds].flat().join()}`);
   };
   const admin = {
     async describeCluster() {
@@ -23,12 +23,9 @@ async function resize(states: Broker[][], ...args: string[]) {
       const defaults = { fenced: false, mode: "active", partitions: 6 };
       return { brokers: brokers.map((broker) => ({ ...defaults, ...broker })) };
     },
-    listTopics: async () => [{ name: "orders" }],
-    describeTopics: async () => [{ name: "orders", partitions: [{ replicas: [1], removing: [] }] }],
     drainBroker: recorded("drain"),
     waitForDrain: recorded("await"),
     cancelDrain: recorded("cancel"),
-    startMaintenance: recorded("maintenance"),
     unregisterBroker: recorded("unregister"),
     startBalancing: recorded("balance"),
   };
@@ -42,23 +39,15 @@ test("changes nothing in a cluster that already matches", async () => {
   expect(await resize([[one, { nodeId: 2 }]], "1,2")).toMatchObject({ changes: [], exitCode: 0 });
 });
 
-test("--prepare starts all drains before it waits for one, and unregisters nothing", async () => {
+test("--prepare drains the other brokers together, and unregisters nothing", async () => {
   const { changes } = await resize([[one, { nodeId: 4 }, { nodeId: 5 }]], "1,2", "--prepare");
-  expect(changes).toEqual(["drain 4", "drain 5", "await 4", "await 5"]);
+  expect(changes).toEqual(["drain 4,5", "await 4,5"]);
 });
 
-test("starts no drain if too few of the registered brokers would remain", async () => {
-  expect(await resize([[one, { nodeId: 2 }]], "4,5", "--prepare")).toMatchObject({
-    changes: [],
-    stderr: expect.stringContaining("orders has replication factor 1, but only 0 brokers"),
-    exitCode: 1,
-  });
-});
-
-test("a refused drain reverts the modes of the other brokers", async () => {
+test("a refused drain ends the command", async () => {
   const brokers: Broker[] = [one, { nodeId: 2, mode: "maintenance" }, { nodeId: 3 }];
   expect(await resize([brokers], "1", "--prepare")).toMatchObject({
-    changes: ["drain 2", "cancel 2", "maintenance 2"],
+    changes: [],
     stderr: expect.stringContaining("Cannot drain broker 3"),
     exitCode: 1,
   });
@@ -83,7 +72,7 @@ test("unregisters a broker only after it has stopped", async () => {
   const running: Broker[] = [one, { nodeId: 2, mode: "draining" }];
   const states = [running, running, running, running, [one, { nodeId: 2, fenced: true }]];
   expect(await resize(states, "1")).toMatchObject({
-    changes: ["await 2", "unregister 2"],
+    changes: ["drain 2", "await 2", "unregister 2"],
     stderr: "sordini: waiting for broker 2 to stop\n",
   });
 });

@@ -13,6 +13,7 @@ const copying: MoveProgress = {
   bytesPerSecond: 1e6,
   timeLeftMs: 8e6,
   waits: [],
+  blockedBy: [],
 };
 
 /** Shows each report one second after the one before, and returns what was printed. */
@@ -43,4 +44,11 @@ test("the bar does not fall back when finished moves drop out of the total", () 
 test("prints a reason for waiting once, and only if it lasts", () => {
   const waits = [["brief"], ["down"], ["down"], [], ["down"], ["down"]];
   expect(display(waits.map((each) => ({ plannedCount: 0, waits: each })))).toBe("sordini: down\n");
+});
+
+test("gives up once it has waited ten seconds without a break only for dead brokers", () => {
+  const blocked = (seconds: number) =>
+    Array.from({ length: seconds }, () => ({ blockedBy: [2, 3] }));
+  expect(() => display([...blocked(9), {}, ...blocked(9)])).not.toThrow();
+  expect(() => display(blocked(11))).toThrow("waits only for brokers 2, 3, which are down");
 });

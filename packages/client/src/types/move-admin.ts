@@ -15,7 +15,7 @@ export type {
 
 /** Selects the brokers of a drain. */
 export interface DrainScope {
-  /** Includes all brokers on this broker's host. Default: false. */
+  /** Includes all brokers on the hosts of the named ones. Default: false. */
   readonly wholeHost?: boolean | undefined;
 }
 
@@ -87,6 +87,8 @@ export interface MoveProgress extends CopyProgress {
   readonly plannedCount: number;
   /** What stops or slows the work, as distinct sentences. */
   readonly waits: readonly string[];
+  /** The brokers that are down, if all remaining work waits only for them. Otherwise it is empty. */
+  readonly blockedBy: readonly number[];
 }
 
 /** Options for the calls that wait. They have no time limit other than `signal`. */
@@ -113,7 +115,7 @@ export interface DecommissionOptions extends ChangeOptions, MoveWaitOptions {
 export interface Decommission {
   /** The moves that were left when the call began. */
   readonly plan: BalancePlan;
-  /** The steps that are left, in order. Empty once the broker is unregistered. */
+  /** The steps that are left for any broker, in order. Empty once all are unregistered. */
   readonly stepsLeft: readonly DecommissionStep[];
 }
 
@@ -177,22 +179,32 @@ export interface MoveAdmin {
   waitForBalancing(options?: MoveWaitOptions): Promise<void>;
 
   /**
-   * Starts moving all replicas off a broker, which may be down, and returns the plan. The broker
-   * gets no new replicas until `cancelDrain` is called. Rejects with `INVALID_REPLICATION_FACTOR`
-   * if too few brokers would remain for a chosen factor or minimum. It lowers an automatic
-   * factor. @beta
+   * Starts moving all replicas off one or several brokers, which may be down, and returns the plan.
+   * They get no new replicas until `cancelDrain` is called. Rejects with
+   * `INVALID_REPLICATION_FACTOR` if too few brokers would remain for a chosen factor or minimum. It
+   * lowers an automatic factor. @beta
    */
-  drainBroker(nodeId: number, options?: DrainScope & ChangeOptions): Promise<BalancePlan>;
+  drainBroker(
+    nodeId: number | readonly number[],
+    options?: DrainScope & ChangeOptions,
+  ): Promise<BalancePlan>;
   /**
-   * Lets a draining broker hold replicas again. The moves that have started continue, and replicas
-   * return only when the cluster is balanced. Rejects with `INVALID_REQUEST` if the broker is in
+   * Lets draining brokers hold replicas again. The moves that have started continue, and replicas
+   * return only when the cluster is balanced. Rejects with `INVALID_REQUEST` if a broker is in
    * maintenance. With `wholeHost`, such a broker just stays in maintenance. @beta
    */
-  cancelDrain(nodeId: number, options?: DrainScope & ChangeOptions): Promise<void>;
+  cancelDrain(
+    nodeId: number | readonly number[],
+    options?: DrainScope & ChangeOptions,
+  ): Promise<void>;
   /**
-   * Resolves once a broker is empty. Rejects with `INVALID_REQUEST` unless it is draining. @beta
+   * Resolves once the brokers are empty. Rejects with `INVALID_REQUEST` unless they are draining.
+   * @beta
    */
-  waitForDrain(nodeId: number, options?: DrainScope & MoveWaitOptions): Promise<void>;
+  waitForDrain(
+    nodeId: number | readonly number[],
+    options?: DrainScope & MoveWaitOptions,
+  ): Promise<void>;
 
   /**
    * Hands a broker's leadership to other replicas, for example before a restart. The broker keeps
@@ -208,12 +220,16 @@ export interface MoveAdmin {
   waitForMaintenance(nodeId: number, options?: MoveWaitOptions): Promise<void>;
 
   /**
-   * Removes a broker for good. It drains the broker, removes it from the controller quorum if it
-   * is a voter, waits until its process has been stopped, and unregisters it. Only the drain
-   * continues without this client. Calling the method again resumes at the first unfinished step.
+   * Removes one or several brokers for good. It drains them together, removes the voters among them
+   * from the controller quorum, waits until all their processes have been stopped, and unregisters
+   * them. Only the drain continues without this client. Calling the method again resumes at the
+   * first unfinished step.
    *
    * Rejects with `INVALID_REQUEST`, before it changes anything, if the quorum would no longer
    * survive the loss of a controller. @beta
    */
-  decommissionBroker(nodeId: number, options?: DecommissionOptions): Promise<Decommission>;
+  decommissionBroker(
+    nodeId: number | readonly number[],
+    options?: DecommissionOptions,
+  ): Promise<Decommission>;
 }

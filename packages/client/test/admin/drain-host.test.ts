@@ -14,6 +14,7 @@ function setUp({ replicationFactor = 2, refusedId = -1 } = {}) {
     calls: {
       run: async () => ({ moves: [] }),
       query: async (_: string, { drain }: { drain: number[] }) => ({
+        moves: [],
         brokers: drain.map((nodeId) => ({ nodeId, after })),
       }),
       async command(_: string, change: { brokerId: number; mode: string; validateOnly: boolean }) {
@@ -42,6 +43,16 @@ test("a host is drained with one plan, and its drain is cancelled as a whole", a
   await admin.cancelDrain(0, { wholeHost });
   await admin.drainBroker(2, { wholeHost });
   expect(modes).toEqual(["active", "active", "draining", "active"]);
+});
+
+test("several brokers are drained with one plan, each of them once", async () => {
+  const { admin, modes } = setUp();
+  expect((await admin.drainBroker([3, 2, 3])).brokers).toHaveLength(2);
+  expect(modes).toEqual(["maintenance", "active", "draining", "draining"]);
+  await admin.cancelDrain([2, 3]);
+  await expect(admin.drainBroker([1, 9])).rejects.toThrow("Broker 9 not found");
+  await expect(admin.drainBroker([0, 1, 2, 3])).rejects.toThrow("no other broker would remain");
+  expect(modes).toEqual(["maintenance", "active", "active", "active"]);
 });
 
 test.each([{ replicationFactor: 3 }, { refusedId: 1 }])(

@@ -13,10 +13,18 @@ interface World {
   readonly waitingFor?: string;
   /** Whether each voter is up, starting with node 1. */
   readonly voters?: readonly boolean[];
+  /** The brokers that are fenced. */
+  readonly down?: readonly number[];
 }
 
 /** Returns the calls on a cluster whose partitions move from brokers 1 and 2 to 2 and 3. */
-function adminOf({ leaders = [1], isr = [1, 2], waitingFor = "throttle", voters = [] }: World) {
+function adminOf({
+  leaders = [1],
+  isr = [1, 2],
+  waitingFor = "throttle",
+  voters = [],
+  down = [],
+}: World) {
   const move = { topic: "orders", from: [1, 2], to: [2, 3], adding: [3], removing: [1], isr };
   const moves = leaders.map((leaderId, partition) => ({ ...move, partition, leaderId }));
   const copy = { brokerId: 3, bytesLeft: 400, bytesTotal: 1_000, bytesPerSecond: 100, waitingFor };
@@ -25,6 +33,7 @@ function adminOf({ leaders = [1], isr = [1, 2], waitingFor = "throttle", voters 
     nodeId,
     port: nodeId,
     mode: "active",
+    fenced: down.includes(nodeId),
     partitions: 1,
   }));
   const context = {
@@ -98,6 +107,20 @@ describe("waitForMoves", () => {
     expect(reports).toMatchObject([{ bytesLeft: 800, bytesPerSecond: 200, waits }]);
   });
 
+  test.each([
+    [{ down: [3] }, [3]],
+    [{ down: [2], isr: [1, 3] }, [2]],
+    [{ down: [1, 2], leaders: [-1] }, [1, 2]],
+    [{ down: [2], isr: [1] }, []],
+    [{ down: [1], leaders: [-1, 2] }, []],
+    [{}, []],
+  ])("with %j, only the dead brokers %j hold up the moves", async (world, blockedBy) => {
+    const onProgress = (progress: MoveProgress) => {
+      throw Object.assign(new Error("enough"), progress);
+    };
+    await expect(adminOf(world).waitForMoves({ onProgress })).rejects.toMatchObject({ blockedBy });
+  });
+
   test("ignores the moves of other partitions", async () => {
     const partitions = ["payments", { topic: "orders", partition: 1 }];
     await expect(adminOf({}).waitForMoves({ partitions })).resolves.toBeUndefined();
@@ -106,7 +129,14 @@ describe("waitForMoves", () => {
 
 test("the rate of a wait includes the moves that have ended since the last report", () => {
   const rate = new OverallRate();
-  const rest = { moves: [], plannedCount: 0, waits: [], bytesTotal: 9_000, bytesPerSecond: 100 };
+  const rest = {
+    moves: [],
+    plannedCount: 0,
+    waits: [],
+    blockedBy: [],
+    bytesTotal: 9_000,
+    bytesPerSecond: 100,
+  };
   const report = (atMs: number, bytesLeft: number, timeLeftMs: number | null = 10 * bytesLeft) => {
     const corrected = rate.correct({ ...rest, bytesLeft, timeLeftMs }, atMs);
     return [corrected.bytesPerSecond, corrected.timeLeftMs];
@@ -137,12 +167,20 @@ describe("the decommission of voter 1", () => {
   });
 });
 
+test("a decommission checks the quorum without all of its voters, the dead ones first", async () => {
+  const dryRun = (voters: boolean[]) =>
+    adminOf({ voters }).decommissionBroker([1, 2], { validateOnly: true });
+  await expect(dryRun([true, true, true, true])).rejects.toThrow("Cannot decommission node 2");
+  expect((await dryRun([true, false, true, true, true])).stepsLeft).toContain("removeVoter");
+});
+
 test("a misspelled dry run or a mistyped broker changes nothing", async () => {
   const admin = adminOf({});
   const dryRun = { dryRun: true } as object;
   await expect(admin.movePartitions([], dryRun)).rejects.toThrow("dryRun");
   await expect(admin.decommissionBroker(1, dryRun)).rejects.toThrow("dryRun");
   await expect(admin.drainBroker("1" as never)).rejects.toThrow("nodeId must be");
+  await expect(admin.drainBroker([])).rejects.toThrow("at least one broker");
   const move = { topic: "orders", partition: 0, replicas: ["2" as never] };
   await expect(admin.movePartitions([move])).rejects.toThrow("replica must be");
 });

@@ -106,8 +106,8 @@ export function checkBrokers(brokers: readonly BrokerFacts[]): Finding[] {
     ...finding("brokers-down", sampleOfBrokers(down), {
       message: `${are("broker", down)} down.`,
       advice:
-        `Start ${nodes("node", down)}. If a broker is gone for good, move its replicas ` +
-        `elsewhere with \`${cli("broker decommission", down.slice(0, 1))}\`.`,
+        `Start ${nodes("node", down)}. Remove the brokers that are gone for good, all in ` +
+        `one command: \`${cli("broker decommission", down)}\`.`,
     }),
     ...finding("brokers-unresponsive", sampleOfBrokers(unresponsive), {
       message: `${are("broker", unresponsive)} not responding, but not fenced either.`,
@@ -198,10 +198,9 @@ function checkDrains(brokers: readonly BrokerFacts[]): Finding[] {
   }
   if (ended.length > 0) {
     messages.push(sentence(`${are("broker", ended)} drained, and will get no replicas`));
-    const first = ended.slice(0, 1);
     advice.push(
-      `Remove a drained broker with \`${cli("broker decommission", first)}\`, or use it ` +
-        `again with \`${cli("broker drain", first, { cancel: true })}\`.`,
+      `Remove drained brokers with \`${cli("broker decommission", ended)}\`, or use them ` +
+        `again with \`${cli("broker drain", ended, { cancel: true })}\`.`,
     );
   }
   return finding("brokers-draining", sampleOfBrokers(idsOf(brokers)), {

@@ -5,7 +5,7 @@ import { isValidateOnly } from "../translate.ts";
 import type { MoveContext } from "./context.ts";
 import { describeMoves } from "./describe.ts";
 import { checkWaitOptions, pollUntilDone } from "./poll.ts";
-import { progressOf } from "./progress.ts";
+import { blockersOf, blockersOfMoves, isAtRest, progressOf } from "./progress.ts";
 import { takeSnapshot } from "./snapshot.ts";
 
 /** See `Admin.startBalancing`. */
@@ -43,6 +43,12 @@ export async function waitForBalancing(
       describeMoves(context, snapshot),
       snapshot.isBalancing ? context.calls.query("planBalance", { drain: [] }) : undefined,
     ]);
-    return progressOf(moves, plan);
+    const progress = progressOf(moves, plan);
+    if (!isAtRest(progress)) return { ...progress, blockedBy: blockersOfMoves(snapshot) };
+    // The controller postpones the run while a broker with replicas is down.
+    const awaited = snapshot.cluster.brokers
+      .filter(({ fenced, mode, partitions }) => fenced && mode !== "draining" && partitions > 0)
+      .map(({ nodeId }) => [nodeId]);
+    return { ...progress, blockedBy: blockersOf(snapshot, awaited) };
   });
 }

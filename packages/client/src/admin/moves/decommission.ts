@@ -3,11 +3,7 @@ import { requireSordini } from "../../cluster/calls.ts";
 import { SordiniError } from "../../errors.ts";
 import * as is from "../../options/option-schemas.ts";
 import { checkTypes } from "../../options/options.ts";
-import type {
-  BrokerDescription,
-  QuorumDescription,
-  QuorumReplica,
-} from "../../types/cluster-admin.ts";
+import type { BrokerDescription, QuorumReplica } from "../../types/cluster-admin.ts";
 import type {
   Decommission,
   DecommissionOptions,
@@ -15,9 +11,8 @@ import type {
   MoveProgress,
 } from "../../types/move-admin.ts";
 import { abortable } from "../../retries/waiting.ts";
-import { brokerOf } from "./broker-modes.ts";
 import type { MoveContext } from "./context.ts";
-import { drainBroker, drainProgress } from "./drain.ts";
+import { type BrokerIds, drainBroker, drainProgress, selectBrokers } from "./drain.ts";
 import { checkWaitOptions, pollUntilDone } from "./poll.ts";
 import { waitingFor } from "./progress.ts";
 import { takeSnapshot } from "./snapshot.ts";
@@ -28,7 +23,7 @@ import { takeSnapshot } from "./snapshot.ts";
 /** See `Admin.decommissionBroker`. */
 export async function decommissionBroker(
   context: MoveContext,
-  nodeId: number,
+  nodeId: BrokerIds,
   options: DecommissionOptions = {},
 ): Promise<Decommission> {
   checkWaitOptions(options, ["validateOnly", "wait"]);
@@ -48,26 +43,31 @@ export async function decommissionBroker(
   return { plan, stepsLeft: isDone ? [] : await stepsLeft(context, nodeId) };
 }
 
-async function stepsLeft(context: MoveContext, nodeId: number): Promise<DecommissionStep[]> {
-  const broker = brokerOf(await takeSnapshot(context), nodeId);
+async function stepsLeft(context: MoveContext, nodeId: BrokerIds): Promise<DecommissionStep[]> {
+  const brokers = selectBrokers(await takeSnapshot(context), nodeId);
   const steps: DecommissionStep[] = [];
-  if (broker.partitions > 0) steps.push("drain");
-  if ((await findRemovableVoter(context, nodeId)) !== undefined) steps.push("removeVoter");
-  if (!broker.fenced) steps.push("stop");
+  if (brokers.some(({ partitions }) => partitions > 0)) steps.push("drain");
+  if ((await findRemovableVoters(context, brokers)).length > 0) steps.push("removeVoter");
+  if (brokers.some(({ fenced }) => !fenced)) steps.push("stop");
   return [...steps, "unregister"];
 }
 
-/** Takes the steps that are possible now. Returns null once the broker is unregistered. */
-async function advance(context: MoveContext, nodeId: number): Promise<MoveProgress | null> {
+/** Takes the steps that are possible now. Returns null once the brokers are unregistered. */
+async function advance(context: MoveContext, nodeId: BrokerIds): Promise<MoveProgress | null> {
   const { admin } = context;
   const snapshot = await takeSnapshot(context);
-  const broker = brokerOf(snapshot, nodeId);
-  const draining = await drainProgress(context, snapshot, [broker]);
+  const brokers = selectBrokers(snapshot, nodeId);
+  const draining = await drainProgress(context, snapshot, brokers);
   if (draining !== null) return draining;
-  const voter = await findRemovableVoter(context, nodeId);
-  if (voter !== undefined) await ignoreError("VOTER_NOT_FOUND", admin.removeQuorumVoter(voter));
-  if (!broker.fenced) return waitingForStop(broker);
-  await ignoreError("BROKER_ID_NOT_REGISTERED", admin.unregisterBroker(nodeId));
+  for (const voter of await findRemovableVoters(context, brokers)) {
+    await ignoreError("VOTER_NOT_FOUND", admin.removeQuorumVoter(voter));
+  }
+  // All stay registered until the last has stopped, so that the same call can be repeated.
+  const running = brokers.find(({ fenced }) => !fenced);
+  if (running !== undefined) return waitingForStop(running);
+  for (const broker of brokers) {
+    await ignoreError("BROKER_ID_NOT_REGISTERED", admin.unregisterBroker(broker.nodeId));
+  }
   return null;
 }
 
@@ -87,23 +87,36 @@ async function ignoreError(code: SordiniError["code"], change: Promise<unknown>)
   }
 }
 
-/** Returns the node's entry among the voters, if any. Throws if the quorum needs its vote. */
-async function findRemovableVoter(
+/**
+ * Returns the voters among the brokers in the order of their removal, which starts with those that
+ * are down. Throws if the quorum needs one of their votes.
+ */
+async function findRemovableVoters(
   { admin }: MoveContext,
-  nodeId: number,
-): Promise<QuorumReplica | undefined> {
-  const quorum = await admin.describeQuorum();
-  const voter = quorum.voters.find((each) => each.nodeId === nodeId);
-  const problem = voter === undefined ? null : checkVoterRemoval(quorum, voter);
-  if (problem === null) return voter;
-  throw new SordiniError("INVALID_REQUEST", `Cannot decommission node ${nodeId}: ${problem}`);
+  brokers: readonly BrokerDescription[],
+): Promise<QuorumReplica[]> {
+  let { voters } = await admin.describeQuorum();
+  const leaving = voters
+    .filter((voter) => brokers.some(({ nodeId }) => nodeId === voter.nodeId))
+    .sort((a, b) => Number(isDown(b)) - Number(isDown(a)));
+  for (const voter of leaving) {
+    const problem = checkVoterRemoval(voters, voter);
+    if (problem !== null) {
+      throw new SordiniError(
+        "INVALID_REQUEST",
+        `Cannot decommission node ${voter.nodeId}: ${problem}`,
+      );
+    }
+    voters = voters.filter((each) => each !== voter);
+  }
+  return leaving;
 }
 
 /**
  * Returns why a voter must stay, or null. A voter that is down can always be removed. One that is
  * up can be removed only if the remaining quorum would survive the loss of another voter.
  */
-function checkVoterRemoval({ voters }: QuorumDescription, voter: QuorumReplica): string | null {
+function checkVoterRemoval(voters: readonly QuorumReplica[], voter: QuorumReplica): string | null {
   if (isDown(voter)) return null;
   const others = voters.filter((each) => each !== voter);
   const down = others.filter(isDown).map(({ nodeId }) => nodeId);

@@ -11,12 +11,16 @@ import type {
   MoveProgress,
   MoveWaitOptions,
 } from "../../types/move-admin.ts";
+import { fetchTopics } from "../topics.ts";
 import { brokerOf, changeMode, checkMode } from "./broker-modes.ts";
 import type { MoveContext } from "./context.ts";
 import { describeMoves } from "./describe.ts";
 import { checkWaitOptions, pollUntilDone } from "./poll.ts";
-import { progressOf } from "./progress.ts";
+import { blockersOf, blockersOfMoves, downAmong, isAtRest, progressOf } from "./progress.ts";
 import { type Snapshot, takeSnapshot } from "./snapshot.ts";
+
+/** One broker or several. */
+export type BrokerIds = number | readonly number[];
 
 const fields = { validateOnly: is.boolean, wholeHost: is.boolean };
 const toDraining = { from: ["active", "maintenance", "draining"], to: "draining" } as const;
@@ -24,11 +28,13 @@ const toDraining = { from: ["active", "maintenance", "draining"], to: "draining"
 /** See `Admin.drainBroker`. */
 export async function drainBroker(
   context: MoveContext,
-  nodeId: number,
+  nodeId: BrokerIds,
   options: DrainScope & ChangeOptions = {},
 ): Promise<BalancePlan> {
   checkOptions(options, { subject: "a change", fields });
-  await changeMode(context, { ...toDraining, nodeId, validateOnly: true });
+  for (const each of listOf(nodeId)) {
+    await changeMode(context, { ...toDraining, nodeId: each, validateOnly: true });
+  }
   const snapshot = await takeSnapshot(context);
   const brokers = selectBrokers(snapshot, nodeId, options);
   const drain = brokers.map((broker) => broker.nodeId);
@@ -42,7 +48,7 @@ export async function drainBroker(
 /** See `Admin.cancelDrain`. */
 export async function cancelDrain(
   context: MoveContext,
-  nodeId: number,
+  nodeId: BrokerIds,
   options: DrainScope & ChangeOptions = {},
 ): Promise<void> {
   checkOptions(options, { subject: "a change", fields });
@@ -57,7 +63,7 @@ export async function cancelDrain(
 /** See `Admin.waitForDrain`. */
 export async function waitForDrain(
   context: MoveContext,
-  nodeId: number,
+  nodeId: BrokerIds,
   options: DrainScope & MoveWaitOptions = {},
 ): Promise<void> {
   checkWaitOptions(options, ["wholeHost"]);
@@ -82,27 +88,62 @@ export async function drainProgress(
   const involved = snapshot.moves.filter(({ to, removing }) =>
     [...to, ...removing].some((nodeId) => drain.includes(nodeId)),
   );
+  const running = { ...snapshot, moves: involved };
   const [moves, plan] = await Promise.all([
-    describeMoves(context, { ...snapshot, moves: involved }),
+    describeMoves(context, running),
     context.calls.query("planBalance", { drain }),
   ]);
-  return progressOf(moves, plan);
+  const progress = progressOf(moves, plan);
+  const blockedBy = isAtRest(progress)
+    ? await blockersOfReplicas(context, snapshot, drain)
+    : blockersOfMoves(running);
+  return { ...progress, blockedBy };
 }
 
-/** As in the placement of replicas, a broker without a host id counts as a host of its own. */
-function selectBrokers(
+/** A replica that cannot start to move may lack a leader, or a running broker to move to. */
+async function blockersOfReplicas(
+  { calls }: MoveContext,
   snapshot: Snapshot,
-  nodeId: number,
-  { wholeHost = false }: DrainScope,
+  drain: readonly number[],
+): Promise<number[]> {
+  const { brokers } = snapshot.cluster;
+  if (!brokers.some(({ fenced }) => fenced)) return [];
+  const targets = brokers.filter(({ mode }) => mode !== "draining").map(({ nodeId }) => nodeId);
+  const topics = await calls.run((context) => fetchTopics(context, null));
+  const awaited = topics
+    .flatMap(({ partitions }) => partitions)
+    .filter(({ replicas }) => replicas.some((nodeId) => drain.includes(nodeId)))
+    .map(({ leaderId, replicas }) =>
+      leaderId < 0 ? downAmong(snapshot, replicas) : targets.filter((id) => !replicas.includes(id)),
+    );
+  return blockersOf(snapshot, awaited);
+}
+
+/**
+ * Returns each selected broker once. As in the placement of replicas, a broker without a host id
+ * counts as a host of its own.
+ */
+export function selectBrokers(
+  snapshot: Snapshot,
+  nodeIds: BrokerIds,
+  { wholeHost = false }: DrainScope = {},
 ): BrokerDescription[] {
-  const named = brokerOf(snapshot, nodeId);
-  if (!wholeHost || named.hostId === null) return [named];
-  return snapshot.cluster.brokers.filter(({ hostId }) => hostId === named.hostId);
+  const named = listOf(nodeIds).map((nodeId) => brokerOf(snapshot, nodeId));
+  const hosts = wholeHost ? named.flatMap(({ hostId }) => hostId ?? []) : [];
+  return snapshot.cluster.brokers.filter(
+    (broker) => named.includes(broker) || (broker.hostId !== null && hosts.includes(broker.hostId)),
+  );
+}
+
+function listOf(nodeIds: BrokerIds): number[] {
+  const list = [nodeIds].flat();
+  if (list.length === 0) throw new SordiniError("INVALID_REQUEST", "Name at least one broker");
+  return list;
 }
 
 /**
  * Throws if too few brokers would remain. The controller enforces this for one broker at a time,
- * so it would refuse a host's last broker only after the moves of the others have started.
+ * so it would refuse the last broker only after the moves of the others have started.
  */
 async function checkRemainingBrokers(
   { admin }: MoveContext,
@@ -120,7 +161,12 @@ async function checkRemainingBrokers(
   if (left === 0) throw refusal("no other broker would remain. Add a broker on another host first");
   if (!plan.brokers.some(({ nodeId, after }) => drain.includes(nodeId) && after.replicas > 0))
     return;
-  const topic = (await admin.listTopics()).find((each) => each.replicationFactor > left);
+  const lowered = new Set(
+    plan.moves.filter(({ to }) => to.length <= left).map(({ topic }) => topic),
+  );
+  const topic = (await admin.listTopics()).find(
+    ({ name, replicationFactor }) => replicationFactor > left && !lowered.has(name),
+  );
   if (topic === undefined) return;
   throw refusal(
     `topic '${topic.name}' has replication factor ${topic.replicationFactor}, but only ` +

@@ -6,7 +6,7 @@ import { isValidateOnly } from "../translate.ts";
 import { brokerOf, changeMode, checkMode } from "./broker-modes.ts";
 import type { MoveContext } from "./context.ts";
 import { checkWaitOptions, pollUntilDone } from "./poll.ts";
-import { waitingFor } from "./progress.ts";
+import { blockersOf, waitingFor } from "./progress.ts";
 import { takeSnapshot } from "./snapshot.ts";
 import { fetchTopics } from "../topics.ts";
 
@@ -41,25 +41,32 @@ export async function waitForMaintenance(
   checkWaitOptions(options);
   await requireSordini(context.brokers, "setBrokerMode");
   await pollUntilDone(context, options, async () => {
-    const broker = brokerOf(await takeSnapshot(context), nodeId);
+    const snapshot = await takeSnapshot(context);
+    const broker = brokerOf(snapshot, nodeId);
     checkMode(broker, "maintenance");
     if (broker.leaders === 0) return null;
-    const [name] = await replicatedPartitionsLedBy(context, nodeId);
+    const led = await replicatedPartitionsLedBy(context, nodeId);
+    const name = led[0]?.name;
     if (name === undefined) return null;
-    return waitingFor(
+    const progress = waitingFor(
       `Broker ${nodeId} leads ${name} until another of its replicas is in sync on an active broker`,
     );
+    const awaited = led.map(({ followers }) => followers);
+    return { ...progress, blockedBy: blockersOf(snapshot, awaited) };
   });
 }
 
 async function replicatedPartitionsLedBy(
   { calls }: MoveContext,
   nodeId: number,
-): Promise<string[]> {
+): Promise<{ name: string; followers: number[] }[]> {
   const topics = await calls.run((context) => fetchTopics(context, null));
   return topics.flatMap(({ name, partitions }) =>
     partitions
       .filter(({ leaderId, replicas }) => leaderId === nodeId && replicas.length > 1)
-      .map(({ partition }) => partitionName({ topic: name, partition })),
+      .map(({ partition, replicas }) => ({
+        name: partitionName({ topic: name, partition }),
+        followers: replicas.filter((id) => id !== nodeId),
+      })),
   );
 }

@@ -24,7 +24,7 @@ import { isValidateOnly } from "../translate.ts";
 import type { MoveContext } from "./context.ts";
 import { describeMoves } from "./describe.ts";
 import { checkWaitOptions, pollUntilDone } from "./poll.ts";
-import { progressOf } from "./progress.ts";
+import { blockersOfMoves, progressOf } from "./progress.ts";
 import { fetchMoves, type Snapshot, takeSnapshot } from "./snapshot.ts";
 import { reassign, type Target } from "./reassign.ts";
 
@@ -101,8 +101,11 @@ export async function waitForMoves(
   checkWaitOptions(options, ["partitions"]);
   const select = selectorOf(options);
   await pollUntilDone(context, options, async () => {
-    const moves = await describeMoves(context, select(await takeSnapshot(context)));
-    return moves.length === 0 ? null : progressOf(moves);
+    const snapshot = select(await takeSnapshot(context));
+    const moves = await describeMoves(context, snapshot);
+    return moves.length === 0
+      ? null
+      : { ...progressOf(moves), blockedBy: blockersOfMoves(snapshot) };
   });
 }
 

@@ -6,6 +6,7 @@ import type {
   PartitionMove,
 } from "../../types/move-admin.ts";
 import { sumOf } from "../totals.ts";
+import type { Snapshot } from "./snapshot.ts";
 
 type Amounts = Omit<CopyProgress, "timeLeftMs">;
 
@@ -35,10 +36,41 @@ export function progressOf(moves: readonly PartitionMove[], plan?: BalancePlan):
     moves,
     plannedCount: plan === undefined ? 0 : plan.moves.length + plan.omittedCount,
     waits: [...new Set([...waits.map(({ message }) => message), ...obstacles])],
+    blockedBy: [],
   };
 }
 
 /** Returns the progress of work that copies nothing. */
 export function waitingFor(reason: string): MoveProgress {
   return { ...progressOf([]), waits: [reason] };
+}
+
+/**
+ * Returns `MoveProgress.blockedBy`. Each entry of `awaited` has the brokers that one part of the
+ * remaining work waits for.
+ */
+export function blockersOf(snapshot: Snapshot, awaited: readonly (readonly number[])[]): number[] {
+  const isBlocked = (ids: readonly number[]) =>
+    ids.length > 0 && downAmong(snapshot, ids).length === ids.length;
+  return awaited.every(isBlocked) ? [...new Set(awaited.flat())].sort((a, b) => a - b) : [];
+}
+
+/** Like `blockersOf`, for the snapshot's running moves. */
+export function blockersOfMoves(snapshot: Snapshot): number[] {
+  const awaited = snapshot.moves.map(({ leaderId, from, to, isr }) =>
+    leaderId < 0 ? downAmong(snapshot, from) : to.filter((nodeId) => !isr.includes(nodeId)),
+  );
+  return blockersOf(snapshot, awaited);
+}
+
+/** Returns those of the brokers that are fenced or not registered. */
+export function downAmong({ cluster }: Snapshot, nodeIds: readonly number[]): number[] {
+  return nodeIds.filter(
+    (id) => !cluster.brokers.some(({ nodeId, fenced }) => nodeId === id && !fenced),
+  );
+}
+
+/** Whether no move is running, and the controller plans none. */
+export function isAtRest({ moves, plannedCount }: MoveProgress): boolean {
+  return moves.length + plannedCount === 0;
 }
