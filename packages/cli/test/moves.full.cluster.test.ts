@@ -1,6 +1,6 @@
 import { Client, type MoveProgress } from "@sordini/client";
 import { startCluster } from "@sordini/testing";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { runAt } from "./support/console.ts";
 
 const eventually = { timeout: 30_000 };
@@ -85,38 +85,6 @@ test("O13: a drain says that it waits for the only replica, and ends later", asy
 
   await admin.cancelDrain(2);
   await expect(admin.waitForDrain(2)).rejects.toThrow("Broker 2 is active, not draining");
-});
-
-async function growAndLoseTwo() {
-  const cluster = await startCluster({ brokers: 1 });
-  const client = new Client(cluster.clientOptions);
-  onTestFinished(async () => {
-    await client.close({ timeoutMs: 0 });
-    await cluster.close();
-  });
-  const admin = client.admin();
-  await admin.createTopics([{ name: "orders", partitions: 1 }]);
-  const added = await Promise.all([cluster.addBroker(), cluster.addBroker()]);
-  const isr = async () => (await admin.describeTopics(["orders"]))[0]?.partitions[0]?.isr;
-  await expect.poll(isr, eventually).toHaveLength(3);
-  await Promise.all(added.map((broker) => broker.stop()));
-  return { client, run: (line: string) => runAt(cluster.node(1).address, line) };
-}
-
-test("health's command removes two dead brokers, after one alone has given up", async () => {
-  const { client, run } = await growAndLoseTwo();
-  const alone = await run("broker decommission 2");
-  expect(alone.stderr).toContain("waits only for broker 3, which is down");
-  expect(alone.exitCode).toBe(1);
-  expect((await run("cluster health")).stdout).toContain("`sordini broker decommission 2 3`");
-  expect((await run("broker decommission 2 3")).stdout).toContain("decommissioned brokers 2, 3\n");
-  await expect(client.producer().send("orders", { value: "x" })).resolves.toBeDefined();
-});
-
-test("a resize lowers automatic factors for several brokers at once", async () => {
-  const { client, run } = await growAndLoseTwo();
-  expect((await run("cluster resize 1")).stdout).toContain("the cluster has brokers 1\n");
-  await expect(client.producer().send("orders", { value: "x" })).resolves.toBeDefined();
 });
 
 test("replicas that `cluster unregister` left behind are replaced by balancing", async () => {

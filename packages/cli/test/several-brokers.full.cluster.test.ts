@@ -6,9 +6,10 @@ import { supports } from "@sordini/platform";
 import { freePorts } from "@sordini/testing";
 import { expect, onTestFinished, test } from "vitest";
 import { Sordini, sordini } from "./support/binary.ts";
+import { runInProcess } from "./support/console.ts";
 import { temporaryDirectory } from "./support/temporary.ts";
 
-// These tests run `sordini server --brokers 2` as real processes.
+// These tests run `sordini server`, mostly with `--brokers 2`, as real processes.
 
 const patiently = { timeout: 60_000 };
 const timeoutMs = 240_000;
@@ -276,6 +277,48 @@ test.runIf(supports.signals)(
     }
     await expect.poll(probe, patiently).toMatch(/^Broker 1001 .* (has exited|is starting)/);
     await expect.poll(probe, patiently).toBe("ready\n");
+  },
+  timeoutMs,
+);
+
+/** A topic's automatic factor grows to three, and then the two added servers are stopped. */
+async function growAndLoseTwo() {
+  const first = await machine(1);
+  await serve(first, 1);
+  const client = new Client({ bootstrap: first.bootstrap });
+  onTestFinished(() => client.close({ timeoutMs: 0 }));
+  const admin = client.admin();
+  await admin.createTopics([{ name: "orders", partitions: 1 }]);
+  const added = [];
+  for (const nodeId of [2, 3]) added.push(await serve(await machine(nodeId, [first.voters]), 1));
+  const isr = async () => (await admin.describeTopics(["orders"]))[0]?.partitions[0]?.isr;
+  await expect.poll(isr, patiently).toHaveLength(3);
+  await Promise.all(added.map(stop));
+  const write = () => client.producer().send("orders", { value: "x" });
+  return { write, command: (line: string) => runInProcess(line.split(" "), first) };
+}
+
+test(
+  "health's command removes two dead brokers, after one alone has given up",
+  async () => {
+    const { write, command } = await growAndLoseTwo();
+    const alone = await command("broker decommission 2");
+    expect(alone.stderr).toContain("waits only for broker 3, which is down");
+    expect(alone.exitCode).toBe(1);
+    expect((await command("cluster health")).stdout).toContain("`sordini broker decommission 2 3`");
+    const { stdout } = await command("broker decommission 2 3");
+    expect(stdout).toContain("decommissioned brokers 2, 3\n");
+    expect(await write()).toMatchObject({ offset: 0 });
+  },
+  timeoutMs,
+);
+
+test(
+  "a resize lowers automatic factors for several brokers at once",
+  async () => {
+    const { write, command } = await growAndLoseTwo();
+    expect((await command("cluster resize 1")).stdout).toContain("the cluster has brokers 1\n");
+    expect(await write()).toMatchObject({ offset: 0 });
   },
   timeoutMs,
 );

@@ -34,6 +34,39 @@ test.each([0, 8])("a standby takes over within a second of a kill after %i ms", 
 );
 
 test(
+  "an app resumes within 30 s after its instance has died with its coordinators",
+  withCluster(
+    2,
+    async (f) => {
+      const { cluster } = f.small;
+      await f.create(counts.name);
+      const victim = await start(f, "a");
+      await f.until(() => runs(victim.app, 4));
+      const hasOpenTransaction = async () => {
+        await f.process.sleep(100);
+        return (await f.sdk.admin().listTransactions()).some(({ state }) => state === "Ongoing");
+      };
+      await f.send(100);
+      for (victim.process.pause(); !(await hasOpenTransaction()); victim.process.pause()) {
+        victim.process.resume();
+        await f.process.sleep(1);
+      }
+      const brokers = cluster.brokerIds.map((nodeId) => cluster.node(nodeId));
+      for (const broker of brokers) cluster.kill(broker);
+      victim.process.kill();
+      cluster.network.ended(victim.process, "reset");
+      for (const broker of brokers) broker.start();
+      const restartMs = f.process.monotonicMs();
+      const { app } = await start(f, "b");
+      await f.until(() => runs(app, 4), 30_000);
+      await expectExactCounts(f, 100);
+      expect(f.process.monotonicMs() - restartMs).toBeLessThan(35_000);
+    },
+    120_000,
+  ),
+);
+
+test(
   "results stay exact if a broker is killed, and an idle app stops committing",
   withCluster(2, async (f) => {
     await f.create(counts.name);
