@@ -23,7 +23,11 @@ const imageSettings = parseProperties(
 
 function configOf({ environment }: Pick<ComposeService, "environment">): ServerConfig {
   const properties = [...imageSettings, ...environmentProperties(environment)];
-  const { config, notices } = loadConfig(properties);
+  const { config, notices } = loadConfig(properties, {
+    hostName: "container",
+    isOwnHost: (host) => host === "localhost",
+    isContainer: true,
+  });
   expect(notices).toEqual([]);
   return config;
 }

@@ -102,7 +102,7 @@ describe("commands that the shipped sources mention", () => {
       .map((path) => ({ path, source: read(path) }))
       .filter(({ source }) => source.includes("`sordini "))
       .flatMap(({ path, source }) => commandsIn(source).map((command) => ({ path, command })));
-    expect(mentions.map(({ command }) => command)).toContain("sordini broker decommission VALUE");
+    expect(mentions.map(({ command }) => command)).toContain("sordini broker drain VALUE");
     expect(mentions.filter(({ command }) => unknownWordsIn(command).length > 0)).toEqual([]);
   });
 });

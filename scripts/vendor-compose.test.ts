@@ -28,7 +28,11 @@ function load({ service, environment, volume, bindMounts }: VendorNode) {
   const given = applyImageConventions({ configFile, file, environment, overrides: [], files });
   const mounts = volume === undefined ? [] : [{ path: volume, isPersistent: true }];
   const properties = [...given, ...containerDefaults({ mounts, directoriesWithData: [] }, given)];
-  return loadConfig(properties, { hostName: service, isOwnHost: (host) => host === service });
+  return loadConfig(properties, {
+    hostName: service,
+    isOwnHost: (host) => host === service,
+    isContainer: true,
+  });
 }
 
 describe.each(readVendorFiles())("$name", ({ name, nodes }) => {

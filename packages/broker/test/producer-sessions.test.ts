@@ -53,7 +53,7 @@ test("a late write of a dead producer opens a transaction only briefly", async (
   expect(await cluster.contentOf(cluster.a)).toEqual(["late", "<abort>"]);
 });
 
-test("a new coordinator uses the short grace period once it has seen a connection close", async () => {
+test("a new coordinator aborts at once only after it has seen a connection close", async () => {
   const { cluster, producer } = await start();
   await connect(cluster, producer);
   await producer.send(cluster.a, "x");

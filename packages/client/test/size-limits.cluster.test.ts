@@ -49,7 +49,7 @@ test.each([{ id: "a" }, { delayMs: 1 }])(
   },
 );
 
-test("a record beyond socket.request.max.bytes fails alone, and the others keep their order", async () => {
+test("a record beyond socket.request.max.bytes fails alone, and keeps the order", async () => {
   await client
     .admin()
     .createTopics([{ name: "scans", partitions: 1, config: { "max.message.bytes": "25000000" } }]);

@@ -29,7 +29,8 @@ export function brokerDecommission(context: Context): Command {
       "Remove brokers, which may be down, from the cluster for good.\n" +
       "Drains them together, removes the voters among them from the quorum, waits until you stop " +
       "their processes, and unregisters them. Run the command again to resume after an " +
-      "interruption. It fails if it waits only for a broker that is down, so name all that are gone.",
+      "interruption. It fails if it waits only for a broker that is down, so name all " +
+      "that are gone.",
     examples: [
       "sordini broker decommission 4 --dry-run",
       "sordini broker decommission 4",

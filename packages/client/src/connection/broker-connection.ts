@@ -141,8 +141,8 @@ export class BrokerConnection {
    * Sends a request and returns its response, whose error codes the caller must check. Rejects with
    * ConnectionError, AuthenticationError or TimeoutError (see `wasNotSent`), with
    * UNSUPPORTED_VERSION if the broker lacks the API, with INVALID_REQUEST if the body cannot be
-   * encoded, or with MESSAGE_TOO_LARGE if it exceeds a limit of Sordini, which leaves the connection
-   * open. A timeout closes the connection if the request had been sent.
+   * encoded, or with MESSAGE_TOO_LARGE if it exceeds a limit of Sordini, which leaves the
+   * connection open. A timeout closes the connection if the request had been sent.
    */
   request<A extends Api>(request: Request<A>): Promise<Response<A>> {
     return this.#start(request, "request");

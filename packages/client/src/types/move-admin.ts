@@ -87,7 +87,7 @@ export interface MoveProgress extends CopyProgress {
   readonly plannedCount: number;
   /** What stops or slows the work, as distinct sentences. */
   readonly waits: readonly string[];
-  /** The brokers that are down, if all remaining work waits only for them. Otherwise it is empty. */
+  /** The brokers that are down, if all remaining work waits only for them. Otherwise empty. */
   readonly blockedBy: readonly number[];
 }
 

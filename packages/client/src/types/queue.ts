@@ -149,8 +149,8 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
 
   /**
    * Adds a job, and resolves once it is stored durably. Concurrent calls share requests. Rejects
-   * like `Producer.send`. A job with a delay or an id rejects with `MESSAGE_TOO_LARGE` above 10 MiB,
-   * and with `UNSUPPORTED_VERSION` on Kafka.
+   * like `Producer.send`. A job with a delay or an id rejects with `MESSAGE_TOO_LARGE` above
+   * 10 MiB, and with `UNSUPPORTED_VERSION` on Kafka.
    *
    * @example await jobs.add({ value: { to: "ada" } }, { id: "remind-7", delayMs: 60_000 });
    */

@@ -167,7 +167,7 @@ describe("the decommission of voter 1", () => {
   });
 });
 
-test("a decommission checks the quorum without all of its voters, the dead ones first", async () => {
+test("a decommission checks the quorum without all its voters, the dead ones first", async () => {
   const dryRun = (voters: boolean[]) =>
     adminOf({ voters }).decommissionBroker([1, 2], { validateOnly: true });
   await expect(dryRun([true, true, true, true])).rejects.toThrow("Cannot decommission node 2");

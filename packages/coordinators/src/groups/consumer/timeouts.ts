@@ -8,7 +8,7 @@ export function sessionTimeoutMsOf({ groupId, context }: Draft): Millis {
   return own ?? context.settings.consumerSessionTimeoutMs;
 }
 
-/** Like `sessionTimeoutMsOf`, for the first heartbeat of a copartitioned member after a failover. */
+/** Like `sessionTimeoutMsOf`, for a copartitioned member's first heartbeat after a failover. */
 export function takeOverSessionMsOf({ groupId, context }: Draft): Millis {
   const own = groupConfigValue(context.cluster, { groupId, key: "consumer.session.timeout.ms" });
   return own ?? context.settings.takeOverSessionMs;
