@@ -56,3 +56,23 @@ export function distinctEndpoints<E extends Endpoint>(endpoints: readonly (E | u
 
 /** The name of the default inter-broker listener. The configuration may not use it. */
 export const internalListenerName = "INTER.BROKER";
+
+/** Checks whether a process is listening at a broker's address. */
+export interface BrokerProbe {
+  /**
+   * Resolves to true only if the connection was refused, which means that the host is up but the
+   * process is not. Any other outcome, including a timeout, resolves to false. It never rejects.
+   */
+  isRefused(endpoint: Endpoint): Promise<boolean>;
+}
+
+/** Resolves to true if all of a broker's addresses refuse connections. A slow broker accepts them. */
+export async function hasProcessEnded(
+  probe: BrokerProbe,
+  endpoints: readonly Endpoint[],
+): Promise<boolean> {
+  const results = await Promise.all(
+    distinctEndpoints(endpoints).map((each) => probe.isRefused(each)),
+  );
+  return results.length > 0 && results.every((isRefused) => isRefused);
+}

@@ -1,4 +1,5 @@
 import type {
+  BrokerProbe,
   Clock,
   ControllerAddress,
   Crc32c,
@@ -63,6 +64,7 @@ export interface BrokerOptions extends PipelineOptions {
   readonly config: BrokerConfig;
   readonly directories: readonly OpenLogDirectory[];
   readonly peers: Peers;
+  readonly probe: BrokerProbe;
   /** Omit it if the broker runs without sockets, as it does in the simulator. */
   readonly connections?: ConnectionTable;
   readonly clock: Clock;

@@ -46,6 +46,7 @@ import type { ReplicaHosts } from "./lifecycle/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicationHello, SenderEvents, SenderStream } from "./ports/replication-stream.ts";
 import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
+import { EndedBrokers } from "./replicas/ended-brokers.ts";
 import { SurplusMonitor } from "./retention/surplus-monitor.ts";
 import { BrokerStatistics } from "./statistics/broker-statistics.ts";
 import type { CalleeEvents, CalleeStream, PeerHello } from "./ports/peer-stream.ts";
@@ -437,6 +438,7 @@ export class Broker {
 
   #createHosts(): ReplicaHosts {
     const { clock, timers, crc32c, log } = this.#options;
+    const ended = new EndedBrokers({ ...this.#components, probe: this.#options.probe });
     const replays = new Budget<null>({ total: diskReadsMax });
     const { isr, receivers, senders, wheel, produceBudget, producerBudget } = this.#components;
     return {
@@ -466,6 +468,8 @@ export class Broker {
           senders.onLeadershipStarted(leader);
           for (const feature of this.features) feature.onLeader?.(leader);
         },
+        hasEnded: ({ nodeId, attached }) =>
+          this.#session?.isEstablished !== true && !attached && ended.hasEnded(nodeId),
         isCutOffFrom: ({ nodeId, attached }) =>
           this.#session?.isEstablished !== true &&
           (!attached || this.#progress.isUnreachable(nodeId)),

@@ -55,6 +55,27 @@ describe("acks=1", () => {
     expect(replicaOn(cluster, 1)?.log?.logEnd).toBe(2);
   });
 
+  test("is acknowledged by the last broker, even if no controller is left", async () => {
+    const { cluster, ref } = await started();
+    cluster.network.cut(1, cluster.network.activeController);
+    for (const node of [2, 3]) cluster.kill(node);
+    expect(await cluster.at(1).produce(ref, ["b"], acksOne)).toMatchObject({ baseOffset: 1 });
+    await cluster.time.advance(10_000);
+    expect(await cluster.at(1).produce(ref, ["c"], acksOne)).toMatchObject({ baseOffset: 2 });
+    expect(await cluster.at(1).produce(ref, ["d"])).toMatchObject({
+      error: "NOT_LEADER_OR_FOLLOWER",
+    });
+    expect(cluster.state(ref).isr).toEqual([1, 2, 3]);
+  });
+
+  test("is refused without a controller while a silent follower may lead", async () => {
+    const { cluster, ref } = await started();
+    for (const node of [2, cluster.network.activeController]) cluster.network.cut(1, node);
+    cluster.kill(3);
+    const refusal = { error: "NOT_LEADER_OR_FOLLOWER" };
+    expect(await cluster.at(1).produce(ref, ["b"], acksOne)).toMatchObject(refusal);
+  });
+
   test("waits for a hung follower exactly as long as acks=all", async () => {
     const { cluster, ref } = await started();
     cluster.network.cut(1, 3);

@@ -109,6 +109,7 @@ export class TestCluster {
       },
       directories: [(events) => this.#openDirectory(id, events)],
       peers: this.network.peersOf(id),
+      probe: { isRefused: async ({ port }) => !this.network.brokers.has(port) },
       features: [],
       observer: this.observer,
       onReplaced: (reason) => this.replaced.push(`${id}: ${reason}`),

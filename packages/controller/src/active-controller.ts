@@ -1,4 +1,5 @@
 import {
+  type BrokerProbe,
   type Clock,
   type Failure,
   failure,
@@ -40,7 +41,6 @@ import { type PeerLevels, unsupportedLevelMessage } from "./quorum/peer-levels.t
 import type { VoterClocks } from "./quorum/voter-clocks.ts";
 import { voterAddresses } from "./quorum/voter-endpoints.ts";
 import type { RaftNode } from "./raft-node/raft-node.ts";
-import type { BrokerProbe } from "./sessions/absent-brokers.ts";
 import { BrokerSessions } from "./sessions/broker-sessions.ts";
 
 export interface ActiveControllerOptions {

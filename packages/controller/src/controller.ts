@@ -1,4 +1,5 @@
 import {
+  type BrokerProbe,
   bounded,
   type Clock,
   type ControllerAddress,
@@ -42,7 +43,6 @@ import {
   type Peer,
   type RaftOptions,
 } from "@sordini/raft";
-import type { BrokerProbe } from "./sessions/absent-brokers.ts";
 import type { SessionHandle, SessionSink } from "./sessions/broker-session.ts";
 import { ActiveController } from "./active-controller.ts";
 import type { ControllerConfig } from "./config.ts";

@@ -1,4 +1,3 @@
-export type { BrokerProbe } from "./sessions/absent-brokers.ts";
 export type { SessionHandle, SessionSink } from "./sessions/broker-session.ts";
 export * from "./quorum/cluster-identity.ts";
 export * from "./config.ts";

@@ -47,15 +47,24 @@ export function advanceHighWatermark(leader: Leader): boolean {
 }
 
 /**
- * Returns the offset below which `acks=1` records are acknowledged (I152). It is the high
- * watermark, unless the ISR is too small to commit. Then it is what the remaining members have
- * synced, including proposed ones, which the controller may already count as in sync.
+ * Returns whether too few replicas are in sync, if those in `ended` do not count. They are ISR
+ * members whose process has ended, and that no controller is left to remove.
  */
-export function acknowledgedEnd(leader: Leader): Offset {
-  if (!isUnderMinIsr(leader)) return leader.highWatermark;
+export function hasTooFewInSync(leader: Leader, ended: readonly NodeId[]): boolean {
+  return leader.isr.length - ended.length < effectiveMinIsr(leader);
+}
+
+/**
+ * Returns the offset below which `acks=1` records are acknowledged (I152). It is the high
+ * watermark, unless too few replicas are in sync to commit. Then it is what the remaining members
+ * have synced, including proposed ones, which the controller may already count as in sync.
+ */
+export function acknowledgedEnd(leader: Leader, ended: readonly NodeId[]): Offset {
+  if (!hasTooFewInSync(leader, ended)) return leader.highWatermark;
   let end = leader.durableEnd;
   for (const follower of leader.followers) {
-    if (follower.inMaximalIsr) end = Math.min(end, follower.durableEnd);
+    const remains = follower.inMaximalIsr && !ended.includes(follower.nodeId);
+    if (remains) end = Math.min(end, follower.durableEnd);
   }
   return Math.max(end, leader.highWatermark);
 }

@@ -5,6 +5,7 @@ export * from "./follower.ts";
 export {
   acknowledgedEnd,
   effectiveMinIsr,
+  hasTooFewInSync,
   isUnderMinIsr,
   membersDelaying,
 } from "./high-watermark.ts";

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { assert, type Clock, type Failure, randomUuid, type Rng, type Uuid } from "@sordini/base";
 import type { EventLog } from "@sordini/model";
-import { Broker, type Endpoint, type NodeQuarantine } from "@sordini/broker";
+import { Broker, type Endpoint, type NodeQuarantine, type MetadataView } from "@sordini/broker";
 import { ThreadedInspector } from "@sordini/compression";
 import { systemCrc32c } from "@sordini/compression/crc";
 import { rackSelector } from "@sordini/configs";
@@ -25,6 +25,7 @@ import { expiringIn, type ListenerTls } from "@sordini/listeners/listener-tls";
 import type { OpenNodeSecurity } from "@sordini/listeners/node-security";
 import type { PeerAcceptance } from "@sordini/listeners/peer-acceptance";
 import { liveBrokersOf, watchPeers } from "@sordini/listeners/watch-peers";
+import { connectionProbe } from "@sordini/node-ports/connection-probe";
 import { NodeFiles } from "@sordini/node-ports/files";
 import type { ServerLog } from "@sordini/node-ports/log";
 import { matchTopics } from "@sordini/node-ports/match-topics";
@@ -293,6 +294,7 @@ function createBroker(
     directories: [(events, clock) => openDirectory(options, events, clock)],
     features: featuresOf(config),
     peers,
+    probe: connectionProbe,
     connections: listenerContext.connections,
     clock: systemClock,
     timers: systemTimers,
@@ -317,18 +319,24 @@ function createBroker(
     }),
     onReplaced: onFailed,
     onSpaceFreed: onWantsRestart,
-    onSettings: (metadata) => {
-      log.setLevel(metadata.setting("sordini.log.level"));
-      const connectionsMax = metadata.setting("max.connections");
-      const overrides = metadata.setting("max.connections.per.ip.overrides");
-      const perIp = metadata.setting("max.connections.per.ip");
-      // Deleting the overrides of an allow-list must not lock out every client and node for good.
-      const perAddressMax = perIp === 0 && overrides.size === 0 ? null : perIp;
-      listenerContext.clients.setLimits(clientLimitsOf(config, { connectionsMax, perAddressMax }));
-      void listenerContext.addressLimits.set(overrides);
-    },
+    onSettings: (metadata) => applySettings(options, metadata),
     onFencing,
   });
+}
+
+/** Passes the dynamic settings on to the parts of the process outside the broker. */
+function applySettings(
+  { config, log, listenerContext }: BrokerNodeOptions,
+  metadata: MetadataView,
+): void {
+  log.setLevel(metadata.setting("sordini.log.level"));
+  const connectionsMax = metadata.setting("max.connections");
+  const overrides = metadata.setting("max.connections.per.ip.overrides");
+  const perIp = metadata.setting("max.connections.per.ip");
+  // Deleting the overrides of an allow-list must not lock out every client and node for good.
+  const perAddressMax = perIp === 0 && overrides.size === 0 ? null : perIp;
+  listenerContext.clients.setLimits(clientLimitsOf(config, { connectionsMax, perAddressMax }));
+  void listenerContext.addressLimits.set(overrides);
 }
 
 /**

@@ -1,7 +1,6 @@
 import {
   assert,
   type Budget,
-  type Clock,
   type Epoch,
   type EpochEnd,
   type Failure,
@@ -20,7 +19,6 @@ import {
   checkIsr,
   clientHighWatermark,
   epochEndForConsumer,
-  type FollowerProgress,
   type IsrProposal,
   isUnderMinIsr,
   type Leader,
@@ -45,8 +43,8 @@ import {
 import type { Acks, PartitionFailure } from "../api.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
-import { controllerShortTimeoutMs } from "../limits.ts";
 import type { ColdLog } from "./cold-log.ts";
+import { checkCutOff, endedMembers, type FollowerContacts, outlivesIsr } from "./cut-off.ts";
 import { type Completion, type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager, ProducerView } from "./producer-state-manager.ts";
 import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";
@@ -59,16 +57,13 @@ import type { Partition, Role } from "./partition.ts";
 import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
 /** The services that a leader replica needs from the broker. */
-export interface LeaderHost {
-  readonly clock: Clock;
+export interface LeaderHost extends FollowerContacts {
   readonly wheel: DeadlineWheel;
   readonly produceBudget: Budget;
   /** Called when the replica becomes the leader, and each time it is re-elected. */
   onEpochStarted(leader: LeaderReplica): void;
   /** Schedules periodic ISR checks, because a follower may now fall behind. */
   watchIsr(leader: LeaderReplica): void;
-  /** True if this broker reaches neither the follower nor a controller that could remove it. */
-  isCutOffFrom(follower: FollowerProgress): boolean;
   propose(leader: LeaderReplica, proposal: IsrProposal): void;
 }
 
@@ -217,7 +212,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
       for (const observer of this.#observers) observer.onCommitted();
       this.followers.onLeaderChanged();
     }
-    this.#waiters.onSynced(acknowledgedEnd(this.#state), this.logStart);
+    this.#acknowledgeSynced();
     if (output.propose !== null && this.#mayPropose) this.#host.propose(this, output.propose);
     this.deletions.onProgress();
   }
@@ -267,7 +262,12 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   checkAppendable(acks: Acks, origin: "new" | "copied" = "new"): Failure | null {
     if (this.config.isMirrored && origin === "new") return awaitsPromotion(this.name);
     if (!this.isWritable) return this.logOfflineError();
-    if (this.#completionOf(acks) === "written") return null;
+    const completion = this.#completionOf(acks);
+    if (
+      completion === "written" ||
+      (completion === "synced" && outlivesIsr(this.#state, this.#host))
+    )
+      return null;
     return this.#cutOffError ?? appendFailure(this.#state, acks);
   }
 
@@ -323,7 +323,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     this.#waiters.add(pending, this.#completionOf(pending.acks), timeoutMs);
     this.#waiters.onWritten(this.#log.writtenEnd, this.logStart);
     this.#waiters.onCommitted(this.highWatermark, this.logStart);
-    this.#waiters.onSynced(acknowledgedEnd(this.#state), this.logStart);
+    this.#acknowledgeSynced();
   }
 
   /**
@@ -464,22 +464,17 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     );
   }
 
+  #acknowledgeSynced(): void {
+    const ended = endedMembers(this.#state, this.#host);
+    this.#waiters.onSynced(acknowledgedEnd(this.#state, ended), this.logStart);
+  }
+
   /** Fails waiting requests if this leader is cut off, so that clients refresh their metadata. */
   #checkCutOff(): void {
-    const { followers, logEnd } = this.#state;
-    const lagsSinceMs = this.#host.clock.monotonicMs() - controllerShortTimeoutMs;
-    const lost = followers.find((follower) => {
-      const isLagging = follower.durableEnd < logEnd && follower.caughtUpAtMs < lagsSinceMs;
-      return follower.inIsr && isLagging && this.#host.isCutOffFrom(follower);
-    });
-    this.#cutOffError = null;
-    if (lost === undefined) return;
-    this.#cutOffError = failure(
-      "NOT_LEADER_OR_FOLLOWER",
-      `This broker may no longer be the leader of ${this.name}: it has lost contact with the ` +
-        `active controller and with broker ${lost.nodeId}`,
-    );
+    this.#cutOffError = checkCutOff(this.#state, this.name, this.#host);
+    if (this.#cutOffError === null) return;
     this.#waiters.failUncommitted(this.#cutOffError);
+    if (!outlivesIsr(this.#state, this.#host)) this.#waiters.failUnsynced(this.#cutOffError);
     for (const observer of this.#observers) observer.onCutOff?.();
   }
 }

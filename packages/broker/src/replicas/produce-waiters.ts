@@ -94,12 +94,22 @@ export class ProduceWaiters {
       this.#written(waiter);
       this.#fail(waiter, error);
     }
+    this.failUnsynced(error);
     this.failUncommitted(error);
   }
 
-  /** Fails the appends that wait for replicas. Their records may still be committed. */
+  /** Fails the appends that wait for their commit. Their records may still be committed. */
   failUncommitted(error: PartitionFailure): void {
-    for (const waiter of [...this.#unsynced.drain(), ...this.#uncommitted.drain()]) {
+    this.#failAll(this.#uncommitted, error);
+  }
+
+  /** Like `failUncommitted`, for `acks=1`. */
+  failUnsynced(error: PartitionFailure): void {
+    this.#failAll(this.#unsynced, error);
+  }
+
+  #failAll(queue: Fifo<Waiter>, error: PartitionFailure): void {
+    for (const waiter of queue.drain()) {
       this.#replicated(waiter);
       this.#fail(waiter, error);
     }

@@ -1,15 +1,12 @@
-import { distinctEndpoints, type NodeId, retryBackoffMs, type Timers } from "@sordini/base";
-import type { BrokerEndpoint, BrokerImage } from "@sordini/metadata";
+import {
+  type BrokerProbe,
+  hasProcessEnded,
+  type NodeId,
+  retryBackoffMs,
+  type Timers,
+} from "@sordini/base";
+import type { BrokerImage } from "@sordini/metadata";
 import { absenceProbeDelayMs, absenceProbeGrowth } from "../limits.ts";
-
-/** Checks whether a process is listening at a broker's address. */
-export interface BrokerProbe {
-  /**
-   * Resolves to true only if the connection was refused, which means that the host is up but the
-   * process is not. Any other outcome, including a timeout, resolves to false. It never rejects.
-   */
-  isRefused(endpoint: BrokerEndpoint): Promise<boolean>;
-}
 
 export interface AbsentBrokersOptions {
   readonly probe: BrokerProbe;
@@ -55,11 +52,9 @@ export class AbsentBrokers {
     const before = this.#stillAbsent({ brokerId, watch });
     if (before === undefined) return;
     const { probe, onGone } = this.#options;
-    const addresses = distinctEndpoints(before.endpoints);
-    const results = await Promise.all(addresses.map((each) => probe.isRefused(each)));
+    const isGone = await hasProcessEnded(probe, before.endpoints);
     const broker = this.#stillAbsent({ brokerId, watch });
     if (broker === undefined) return;
-    const isGone = results.length > 0 && results.every((refused) => refused);
     if (!isGone || broker.brokerEpoch !== before.brokerEpoch) {
       this.#probeAfter(Math.min(delayMs * absenceProbeGrowth, retryBackoffMs), { brokerId, watch });
       return;

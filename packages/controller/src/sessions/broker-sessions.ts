@@ -1,4 +1,5 @@
 import {
+  type BrokerProbe,
   allowanceMs,
   type BrokerEpoch,
   type ControllerAddress,
@@ -23,7 +24,7 @@ import {
 } from "@sordini/metadata";
 import type { Clock, LogSink, Timers } from "@sordini/base";
 import { type Index, isOtherLeadership, type LogId } from "@sordini/raft";
-import { AbsentBrokers, type BrokerProbe } from "./absent-brokers.ts";
+import { AbsentBrokers } from "./absent-brokers.ts";
 import { BrokerLeases, type ExpiredLease } from "./broker-leases.ts";
 import {
   BrokerSession,

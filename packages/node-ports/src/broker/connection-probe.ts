@@ -1,6 +1,5 @@
 import { connect } from "node:net";
-import type { Endpoint } from "@sordini/base";
-import type { BrokerProbe } from "@sordini/controller";
+import type { BrokerProbe, Endpoint } from "@sordini/base";
 
 const connectTimeoutMs = 1_000;
 

@@ -1,4 +1,5 @@
 import {
+  type BrokerProbe,
   type ControllerAddress,
   crc32c,
   failure,
@@ -19,7 +20,6 @@ import {
   NodeQuarantine,
 } from "@sordini/broker";
 import {
-  type BrokerProbe,
   Controller,
   DirectoryRaftFiles,
   openRaftStore,
@@ -353,6 +353,7 @@ export class SimNode implements NodeView {
         delayedCallFraction: shape.delayedCallFraction,
         onDelayed: () => this.#host.counts.add("markers and verifications delayed"),
       }),
+      probe: this.#probe(process),
       rng: this.#rng("broker"),
       events: eventLog,
       ...this.#host.pipeline,

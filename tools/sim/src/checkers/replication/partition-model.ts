@@ -26,6 +26,8 @@ export class PartitionModel {
   readonly replicas = new Map<NodeId, RunningReplica>();
   /** The replicas whose disk has lost records undetectably, until they rejoin the ISR. */
   readonly staleReplicas = new Set<NodeId>();
+  /** The replicas whose process has ended, until they replicate again. */
+  readonly endedReplicas = new Set<NodeId>();
   /** The highest durable end that each follower reached in each epoch, across restarts. */
   readonly #held = new Map<Epoch, Map<NodeId, Offset>>();
   /** The newest committed state. It is null before the first one and after the topic's deletion. */

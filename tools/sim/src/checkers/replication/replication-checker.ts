@@ -134,6 +134,7 @@ export class ReplicationChecker implements StateChecker {
   onNodeEnded(nodeId: NodeId): void {
     const ended = this.#nodes.get(nodeId);
     for (const observer of ended?.observers.values() ?? []) observer.model.replicas.delete(nodeId);
+    for (const model of this.#models.values()) model.endedReplicas.add(nodeId);
     this.#nodes.delete(nodeId);
   }
 
@@ -201,6 +202,13 @@ export class ReplicationChecker implements StateChecker {
     const observer = new ReplicaObserver(this.#modelOf(view), of);
     known.observers.set(view, observer);
     observer.model.replicas.set(nodeId, observer);
+    const { replica } = observer;
+    if (
+      replica.role === "leader" ||
+      (replica.role === "follower" && replica.phase === "replicating")
+    ) {
+      observer.model.endedReplicas.delete(nodeId);
+    }
     return observer;
   }
 

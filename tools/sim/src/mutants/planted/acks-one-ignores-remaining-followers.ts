@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/replication/src/high-watermark.ts",
-      fragment: "if (follower.inMaximalIsr) end = Math.min(end, follower.durableEnd);",
+      fragment: "if (remains) end = Math.min(end, follower.durableEnd);",
       replacement: "",
     },
   ],
