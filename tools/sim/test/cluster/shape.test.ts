@@ -12,6 +12,7 @@ const constants: Partial<Record<keyof TopicConfig, string>> = {
   compactionLagMsMax: "the dirtiest log is cleaned first, whatever the value",
   deleteRetentionMs: "`KeyedLoad` sets it for its own topic, from `Shape.tombstoneMs`",
   segmentBytes: "the minimum is 1 MiB, and `Shape.segmentBytes` limits segments far below that",
+  surplusMs: "the profile `retention` has its own topics with and without a chosen retention",
   decompressedRecordBytesMax: "it is a stateless check of one batch, with a test of its own",
   isImporting: "the restore of `StoreLoad` sets it for its own topic",
   isMirrored: "it has no default, and only `sordini mirror` sets it",

@@ -8,8 +8,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/maintenance/retention-manager.ts",
-      fragment: "nowMs: clock.retentionTimeMs",
-      replacement: "nowMs: 0",
+      fragment: "clock.retentionTimeMs - surplusMs - delayMs",
+      replacement: "0",
     },
   ],
 } satisfies Mutant;
