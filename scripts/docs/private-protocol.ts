@@ -17,6 +17,14 @@ import { internalTopics, recordHeaders } from "./private-names.ts";
 /** Kafka's codes are far below those of the schema registry, which start with an HTTP status. */
 const firstRegistryCode = 400;
 
+const negotiation = `\
+The SDK sends the software name \`${wire.sdkSoftwareName}\` in ApiVersions, and a Sordini broker
+confirms with the field \`isSordini\`. Only such a connection carries private API keys and tagged
+fields, so other clients never see them. The name grants no permission.
+If the SDK's request contains too much, the broker keeps the connection open, and responds with the
+bitwise complement of the correlation id, followed by the reason as a string with an int16 length.
+Nodes speak gRPC to each other, and the repository's \`proto/\` directory defines those messages.`;
+
 export function privateProtocolPage(): string {
   const kafkaApis = [...wire.apiByKey.values()].sort((a, b) => a.key - b.key);
   return `# Private protocol
@@ -28,12 +36,7 @@ Whatever a [stable](stability.md) SDK method sends or reads only gains optional 
 SDKs keep working. A field keeps its name, type and tag, and a reader must tolerate unknown fields
 and codes. Everything else may change, such as the calls that only previews use.
 
-The SDK sends the software name \`${wire.sdkSoftwareName}\` in ApiVersions, and a Sordini broker
-confirms with the field \`isSordini\`. Only such a connection carries private API keys and tagged
-fields, so other clients never see them. The name grants no permission.
-If the SDK's request contains too much, the broker keeps the connection open, and responds with the
-bitwise complement of the correlation id, followed by the reason as a string with an int16 length.
-Nodes speak gRPC to each other, and the repository's \`proto/\` directory defines those messages.
+${negotiation}
 
 ${generatedNote("scripts/docs/private-protocol.ts")}
 ## API keys
