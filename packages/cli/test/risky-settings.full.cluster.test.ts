@@ -90,7 +90,7 @@ test("health warns of risky settings without blocking a stop, and its advice wor
   expect((await runAt(address, grow)).stderr).toContain("needs exactly one");
   // A restore or a mirror follows its source.
   await succeeds(address, "config set --topic _schemas sordini.restore.pending=true");
-  await succeeds(address, grow);
+  await succeeds(address, `${grow} --yes`);
   await expect
     .poll(async () => JSON.stringify(await findingsAt(address)), patiently)
     .toContain("has 2 partitions");

@@ -23,7 +23,9 @@ test.each([
   const value = Buffer.from(`[${"{},".repeat(each.count)}{}]`);
   const { compression } = each;
   const producer = client.producer({ compression, batchBytes: 64 << 20, bufferBytes: 256 << 20 });
-  for (const content of [value, "small"]) await producer.send(topic, { value: content });
+  await producer.send(topic, { value });
+  // The preview of added partitions has no doubts about a topic without keys.
+  await producer.send(topic, { key: "k", value: "small" });
   for (const partition of Object.values(statusPartitions)) {
     await producer.send(status, { partition, value });
   }

@@ -470,7 +470,8 @@ test("read permissions suffice on the source, whose login is its own", async () 
   expect(await commands.mirror("run secret|_schemas", 1, options)).toMatch("two meanings");
   await using running = commands.start("run secret", options);
   await running.prints(/copying.*anyone can read the copies/s);
-  await commands.mirror("promote secret", 0, options);
+  expect(await commands.mirror("promote secret", 1, options)).toMatch(/ACLs can hide.*--yes/s);
+  await commands.mirror("promote secret --yes", 0, options);
   expect(await target.committed("secret")).toBe(1);
   await target.send("secret", ["b"]);
   expect(await commands.mirror("back secret --yes", 1, options)).toMatch(/On the source .*Write/);

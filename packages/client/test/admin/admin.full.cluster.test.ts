@@ -1,6 +1,7 @@
 import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Admin, Client } from "../../src/index.ts";
+import { checkSeesAllGroups } from "../../src/internal.ts";
 
 // Each test reads a change with its next call, which on Kafka requires that the change has spread.
 
@@ -180,4 +181,7 @@ test("a user's credentials and quotas are replaced and deleted", async () => {
   expect(await admin.describeQuotas({ user: name })).toEqual([quota]);
   await admin.alterQuotas([{ ...quota, limits: { producerByteRate: null } }]);
   expect(await admin.describeQuotas({ user: name })).toEqual([]);
+});
+test("a cluster without ACLs hides no group", async () => {
+  expect(await checkSeesAllGroups(admin)).toBeNull();
 });

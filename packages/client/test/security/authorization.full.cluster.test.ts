@@ -1,6 +1,7 @@
 import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { Client, type NewAcl, type SordiniError } from "../../src/index.ts";
+import { checkSeesAllGroups, isTopicHidden } from "../../src/internal.ts";
 import { clientFor, collect, eventually, failureOf } from "./support.ts";
 import { waitLogger } from "../fake/wait-logger.ts";
 
@@ -179,6 +180,15 @@ test("deleting a group's offsets in a hidden topic fails, and deletes nothing", 
     });
   }
   expect(await admin.listGroupOffsets(name)).toEqual(before);
+});
+
+test("a client can tell that ACLs may hide groups and topics from it", async () => {
+  const { name, client } = await newUser();
+  expect(await checkSeesAllGroups(client.admin())).toContain("Describe on the cluster");
+  expect(await checkSeesAllGroups(superUser.admin())).toBeNull();
+  expect(await isTopicHidden(client.admin(), "absent")).toBe(true);
+  expect(await isTopicHidden(client.admin(), name)).toBe(false);
+  expect(await isTopicHidden(superUser.admin(), "absent")).toBe(false);
 });
 
 test("a producer that may write to no topic is denied a producer id", async () => {

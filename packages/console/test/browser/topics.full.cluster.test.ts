@@ -333,7 +333,7 @@ function testOffsetChanges(fixture: ConsoleFixture): void {
 function testRestrictedUser(fixture: ConsoleFixture): void {
   test("a restricted user sees only what the ACLs allow, and why the rest is missing", async () => {
     const topics = ["public", "secret"];
-    for (const topic of topics) await createTopic(fixture, topic);
+    for (const topic of topics) await createTopic(fixture, topic, "ada");
     for (const group of ["readers", "others"])
       await fixture.client.admin().resetGroupOffsets(group, { to: 4, topics });
     const user = await fixture.cluster.security.createUser("reader", {
@@ -381,16 +381,16 @@ function testRestrictedUser(fixture: ConsoleFixture): void {
 }
 
 /** Creates a topic with two partitions of ten records, whose timestamps are a minute apart. */
-async function createTopic(fixture: ConsoleFixture, name: string): Promise<void> {
+async function createTopic(fixture: ConsoleFixture, name: string, key?: string): Promise<void> {
   await fixture.client.admin().createTopics([{ name, partitions: 2, replicationFactor: 2 }]);
-  await produce(fixture, name);
+  await produce(fixture, name, key);
 }
 
-async function produce({ client }: ConsoleFixture, topic: string): Promise<void> {
+async function produce({ client }: ConsoleFixture, topic: string, key?: string): Promise<void> {
   await using producer = client.producer();
   const records = Array.from({ length: 20 }, (_, index) => {
     const timestampMs = firstRecordMs + Math.floor(index / 2) * 60_000;
-    return { value: `record ${index}`, partition: index % 2, timestampMs };
+    return { key: key ?? null, value: `record ${index}`, partition: index % 2, timestampMs };
   });
   await Promise.all(records.map((record) => producer.send(topic, record)));
 }
