@@ -11,7 +11,7 @@ const warnings: string[] = [];
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 });
   const warn = (fields: Record<string, unknown>, text: string) =>
-    void ("topic" in fields && warnings.push(text));
+    void (fields["isBlocked"] !== true && warnings.push(text));
   client = new Client({ ...cluster.clientOptions, logger: { debug() {}, info() {}, warn } });
 });
 
