@@ -1,4 +1,4 @@
-import { mirrorSourceOf } from "./mirrors.ts";
+import { restorePendingKey } from "./backups.ts";
 
 /** How long a Sordini cluster keeps records if no `retention.ms` is set, as users read it. */
 export const defaultRetentionText = "7 to 37 days";
@@ -15,6 +15,8 @@ export function hasDefaultRetention(
   }[],
 ): boolean {
   const find = (wanted: string) => settings.find(({ key }) => key === wanted);
+  // Nothing expires in a mirror, or during a restore.
+  if (find(restorePendingKey)?.value === "true") return false;
   const expires = find("cleanup.policy")?.value?.includes("delete") === true;
-  return expires && find("retention.ms")?.source === "default" && mirrorSourceOf(settings) === null;
+  return expires && find("retention.ms")?.source === "default";
 }

@@ -3,6 +3,7 @@ import {
   defaultRetentionText,
   hasDefaultRetention,
   mirrorSourceOf,
+  restorePendingKey,
   type TopicQueues,
 } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
@@ -166,6 +167,9 @@ function describe(topic: Topic, stdout: Terminal): string {
   const { name, topicId, partitions, configs, queues, mirrorOf } = topic;
   const changed = (configs ?? []).filter(({ source }) => source !== "default");
   const heading = `topic ${name}, ${counted(partitions.length, "partition")}, id ${topicId}`;
+  const isPending = configs?.some(
+    ({ key, value }) => key === restorePendingKey && value === "true",
+  );
   const isMoving = partitions.some(({ adding, removing }) => adding.length + removing.length > 0);
   const columns = [
     ...partitionColumns,
@@ -176,6 +180,7 @@ function describe(topic: Topic, stdout: Terminal): string {
   return [
     `${heading}\n`,
     ...(mirrorOf === null ? [] : [`It is a read-only mirror of cluster ${mirrorOf.clusterId}.\n`]),
+    ...(isPending === true && mirrorOf === null ? ["Its restore has not finished.\n"] : []),
     ...(topic.hasDefaultRetention ? [defaultRetentionNote] : []),
     formatTable<Partition>(columns, partitions, stdout),
     ...(changed.length === 0 ? [] : [formatTable(configColumns, changed, stdout)]),

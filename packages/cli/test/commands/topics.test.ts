@@ -48,6 +48,15 @@ function run(line: string, overrides: Partial<Admin> = {}) {
 }
 
 describe("sordini topic describe", () => {
+  test("says that a restore has not finished", async () => {
+    const mark = { ...entry, key: "sordini.restore.pending", value: "true", source: "default" };
+    const { stdout } = await run("topic describe flights", {
+      describeConfigs: async (all) =>
+        all.map((resource) => ({ resource, entries: [mark as ConfigEntry] })),
+    });
+    expect(stdout).toContain("Its restore has not finished.");
+  });
+
   test.each([
     { source: "default", policy: "compact,delete", isSordini: true, isShown: true },
     { source: "static", policy: "delete", isSordini: true, isShown: false },
