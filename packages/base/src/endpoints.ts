@@ -66,7 +66,7 @@ export interface BrokerProbe {
   isRefused(endpoint: Endpoint): Promise<boolean>;
 }
 
-/** Resolves to true if all of a broker's addresses refuse connections. A slow broker accepts them. */
+/** Resolves to true if all of a broker's addresses refuse connections. A slow one accepts them. */
 export async function hasProcessEnded(
   probe: BrokerProbe,
   endpoints: readonly Endpoint[],

@@ -11,7 +11,7 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 /** A refusal counts for this long, which is less than a server needs to start. */
 const validMs = 3 * livenessCheckMs;
 
-/** Finds the followers whose process has ended, for leaders that have no controller to tell them. */
+/** Finds the followers whose process has ended, for leaders that have no controller. */
 export class EndedBrokers {
   readonly #options: { probe: BrokerProbe; view: ClusterView; clock: Clock };
   /** When the latest probe of each broker began, and when the latest refused one did. */
@@ -21,7 +21,7 @@ export class EndedBrokers {
     this.#options = options;
   }
 
-  /** Returns whether the broker has just refused connections, and starts a new probe if it is due. */
+  /** Returns whether the broker has just refused connections, and probes again if that is due. */
   hasEnded(nodeId: NodeId): boolean {
     const { probe, view, clock } = this.#options;
     const nowMs = clock.monotonicMs();
