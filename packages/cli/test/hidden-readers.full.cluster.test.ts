@@ -92,6 +92,25 @@ test("more partitions need no --yes without keys, or if every reader is known", 
   expect(await owner("topic alter shop.unread -p 3 --yes")).toMatchObject({ exitCode: 0 });
 });
 
+test("a hidden app needs --yes even if its topic has no keys", async () => {
+  await createWithRecord("shop.clicks", null);
+  const stateDir = await mkdtemp(join(tmpdir(), "sordini-hidden-"));
+  onTestFinished(() => rm(stateDir, { recursive: true }));
+  const counter = topology("bank.clicks", ({ stream }) => ({
+    counts: stream({ name: "shop.clicks" })
+      .keyBy("all", () => "all")
+      .count("counts"),
+  }));
+  await using _running = await counter.start(client, { stateDir });
+  await expect.poll(() => client.admin().listGroupOffsets("bank.clicks")).not.toEqual([]);
+  const run = await newUser("w3", seesCluster, seesGroups);
+  const text = /Cannot tell whether group "bank.clicks" .*--yes/s;
+  await expect
+    .poll(() => run("topic alter shop.clicks -p 2 --dry-run"))
+    .toMatchObject({ stderr: expect.stringContaining("bank.clicks") });
+  expect(await run("topic alter shop.clicks -p 2")).toEqual(stopped(text));
+});
+
 test("deleting the changelog of a hidden app needs --yes", async () => {
   await (hasRun ??= runApp());
   const changelog = `${app}-counts-changelog`;

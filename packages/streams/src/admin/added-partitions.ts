@@ -34,19 +34,25 @@ export async function checkAddedPartitions(
   if (!listing.some(({ name }) => name === topic)) return { risks: [], warnings: [] };
   const risks: string[] = [];
   const warnings: string[] = [];
+  // An app can stop whether or not the records have keys.
+  const unknownApps: string[] = [];
   const signal = AbortSignal.timeout(timeoutMs);
-  const attempt = async <T>(question: string, check: Promise<T>): Promise<T | null> => {
+  const attempt = async <T>(
+    question: string,
+    check: Promise<T>,
+    doubts = warnings,
+  ): Promise<T | null> => {
     try {
       return await abortable(check, signal);
     } catch (error) {
       if (!(error instanceof SordiniError || signal.aborted)) throw error;
-      warnings.push(`Cannot tell whether ${question}: ${(error as Error).message}`);
+      doubts.push(`Cannot tell whether ${question}: ${(error as Error).message}`);
       return null;
     }
   };
   const checkApp = async (app: string): Promise<void> => {
     const inspection = inspectDescription(client, app, signal);
-    const description = await attempt(`Streams app "${app}" would stop`, inspection);
+    const description = await attempt(`Streams app "${app}" would stop`, inspection, unknownApps);
     const reason = description && reasonToStop(description, topic);
     if (reason) risks.push(`Streams app "${app}" would stop, because ${reason}`);
   };
@@ -57,19 +63,23 @@ export async function checkAddedPartitions(
     ...apps.map(checkApp),
   ]);
   const certain = [...risks.sort(), compacted ?? []].flat();
+  const ofApps = [...unknownApps.sort(), ...(readers?.hiddenApps ?? [])];
   const unknown = [...warnings.sort(), ...(readers?.unknown ?? [])];
-  const report = { risks: [certain, readers?.unfinished ?? []].flat(), warnings: unknown };
+  const report = {
+    risks: [certain, readers?.unfinished ?? []].flat(),
+    warnings: [...unknown, ...ofApps],
+  };
   if (unknown.length === 0 && !readers?.unfinished) return report;
   // If the records cannot be read, they may have keys, and the report stands.
   const isKeyless = await attempt("the records have keys", hasNoKeys(client, topic, signal));
-  return isKeyless === true ? { risks: certain, warnings: [] } : report;
+  return isKeyless === true ? { risks: certain, warnings: ofApps } : report;
 }
 
 /** Checks the groups that read the topic. `apps` are the apps that the client can see. */
 async function checkReaders(
   admin: Admin,
   { topic, apps }: { readonly topic: string; readonly apps: readonly string[] },
-): Promise<{ readonly unfinished: string | null; readonly unknown: readonly string[] }> {
+) {
   const [{ groups, warnings }, hidden] = await Promise.all([
     admin.summarizeGroups({ topic }),
     checkSeesAllGroups(admin),
@@ -83,15 +93,15 @@ async function checkReaders(
         "topic's readers, or let an administrator run this.",
     );
   }
-  if (unknown.length > 0) return { unfinished, unknown };
+  const hiddenApps: string[] = [];
   for (const { group } of groups) {
     if (apps.includes(group) || !(await isHiddenApp(admin, group))) continue;
-    unknown.push(
+    hiddenApps.push(
       `Cannot tell whether group "${group}" would stop. It belongs to a Streams app, and you may ` +
         `not read its description in topic "${statusTopicOf(group)}".`,
     );
   }
-  return { unfinished, unknown };
+  return { unfinished, unknown, hiddenApps };
 }
 
 function reasonToStop({ nodes, subtopologies }: AppDescription, topic: string): string | null {
