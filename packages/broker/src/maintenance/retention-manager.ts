@@ -28,7 +28,7 @@ import { type CallPeer, serving } from "../ports/peer-calls.ts";
 import { expiryWarningMs, heldLogStart, type RetentionHold } from "../ports/retention-hold.ts";
 import { type Expiry, ExpiryNotes } from "../retention/expiry-notes.ts";
 import {
-  hasSurplusOnDisk,
+  surplusDelayOf,
   releaseSurplus,
   type SurplusRelease,
 } from "../retention/surplus-monitor.ts";
@@ -112,11 +112,12 @@ export class RetentionManager {
     });
   }
 
-  /** Applies retention to a partition that this broker leads, without waiting for any `LogPin`. */
-  request(partition: Partition): void {
+  /** Applies retention to a partition that this broker leads. By default, no `LogPin` delays it. */
+  request(partition: Partition, options = { awaitsPins: false }): void {
     if (partition.log?.online !== true || this.#requested.has(partition)) return;
     this.#requested.add(partition);
-    const applied = this.#forEachLog((each, log) => this.#applyRetention(each, log), [partition]);
+    const apply = (each: Partition, log: PartitionLog) => this.#applyRetention(each, log, options);
+    const applied = this.#forEachLog(apply, [partition]);
     void applied.then(() => this.#requested.delete(partition));
   }
 
@@ -130,7 +131,7 @@ export class RetentionManager {
     // A request never covers records that become surplus later, when the disk may have space.
     const granted = Math.max(Math.min(start, releasable), this.#releases.get(leader)?.start ?? 0);
     this.#releases.set(leader, { start: granted, calledAtMs: this.#options.clock.monotonicMs() });
-    if (isNewPressure || granted > leader.logStart) this.request(partition);
+    if (isNewPressure || granted > leader.logStart) this.request(partition, { awaitsPins: true });
     return releasable;
   }
 
@@ -228,7 +229,9 @@ export class RetentionManager {
         return log.sealExpired(end, { nowMs, isEndStalled });
       });
     const releasedEnd = () => {
-      const releasable = hasSurplusOnDisk(partition) ? startWith(0) : 0;
+      const expired = partition.config.surplusMs > 0 ? startWith(surplusDelayOf(partition)) : 0;
+      // Below its local start, a tiered partition may have records of any age.
+      const releasable = expired > log.logStart ? expired : 0;
       this.#releasable.set(leader, releasable);
       return Math.min(this.#releases.get(leader)?.start ?? 0, releasable);
     };

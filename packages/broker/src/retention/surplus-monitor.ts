@@ -1,4 +1,5 @@
 import {
+  backgroundOf,
   isFailure,
   type Millis,
   type NodeId,
@@ -118,7 +119,9 @@ export class SurplusMonitor {
   async #measure(): Promise<SurplusDisk<Partition>[]> {
     const { partitions, describeDirectories } = this.#options;
     const all = new Map<Partition, readonly ExpiredSegment[]>();
-    for (const partition of partitions) {
+    const background = backgroundOf(this.#options);
+    for (const partition of [...partitions]) {
+      if (background.shouldYield()) await background.nextSlice();
       const segments = this.#surplusOf(partition, 0);
       if (segments.length > 0) all.set(partition, segments);
     }
@@ -130,15 +133,18 @@ export class SurplusMonitor {
         const segments = all.get(partition);
         if (segments !== undefined) surplus.set(partition, segments);
       }
-      // A file system may report free space that a quota denies.
-      const freeBytes = isOutOfSpace ? 0 : space.usableBytes;
-      return { capacityBytes: space.totalBytes - space.reservedBytes, freeBytes, surplus };
+      const capacityBytes = space.totalBytes - space.reservedBytes;
+      if (!isOutOfSpace) return { capacityBytes, freeBytes: space.usableBytes, surplus };
+      // The file system may report space that a quota denies, so the logs are all that fits.
+      const logBytes = logs.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+      return { capacityBytes: Math.min(capacityBytes, logBytes), freeBytes: 0, surplus };
     });
   }
 
   #surplusOf(partition: Partition, delayMs: Millis): readonly ExpiredSegment[] {
-    if (partition.log === null || !hasSurplusOnDisk(partition)) return [];
-    return partition.log.expiredSegments(this.#options.clock.retentionTimeMs - delayMs);
+    if (partition.log === null || partition.config.surplusMs === 0) return [];
+    const nowMs = this.#options.clock.retentionTimeMs - surplusDelayOf(partition) - delayMs;
+    return partition.log.expiredSegments(nowMs);
   }
 
   /** The next round repeats a call that has failed, and meanwhile counts on other partitions. */
@@ -158,10 +164,10 @@ export class SurplusMonitor {
   }
 }
 
-/** A partition whose local retention applies keeps its surplus in the object store instead. */
-export function hasSurplusOnDisk({ config, cold }: Partition): boolean {
-  const { surplusMs, localRetention, cleanupPolicy } = config;
-  const isOffloaded =
-    cold.span !== null && cleanupPolicy === "delete" && (localRetention?.retentionMs ?? -1) >= 0;
-  return surplusMs > 0 && !isOffloaded;
+/**
+ * Returns how long after `retention.ms` a partition's records may go for space. A tiered partition
+ * gets a day to move them off its disks, which loses none of them.
+ */
+export function surplusDelayOf({ cold }: Partition): Millis {
+  return cold.span === null ? 0 : 86_400_000;
 }

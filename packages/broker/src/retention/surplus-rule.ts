@@ -34,14 +34,16 @@ export function planRelease<Log>(disk: SurplusDisk<Log>): Map<Log, Offset> {
   let wantedBytes = Math.min(excessBytes * excessFractionPerRound, significantBytes(disk));
   const starts = new Map<Log, Offset>();
   if (wantedBytes <= 0) return starts;
-  const ranked = [...disk.surplus].flatMap(([log, segments]) => {
-    let rest = sizeOf(segments);
-    return segments.map(({ end, sizeBytes }) => {
-      const surplusBytes = rest;
-      rest -= sizeBytes;
-      return { log, end, sizeBytes, surplusBytes };
-    });
-  });
+  const ranked = [];
+  for (const [log, segments] of disk.surplus) {
+    const totalBytes = sizeOf(segments);
+    let earlierBytes = 0;
+    for (const { end, sizeBytes } of segments) {
+      if (earlierBytes >= wantedBytes) break;
+      ranked.push({ log, end, sizeBytes, surplusBytes: totalBytes - earlierBytes });
+      earlierBytes += sizeBytes;
+    }
+  }
   ranked.sort((a, b) => b.surplusBytes - a.surplusBytes);
   for (const { log, end, sizeBytes } of ranked) {
     if (wantedBytes <= 0) break;

@@ -38,6 +38,8 @@ export interface TieringOptions {
 }
 
 const jobsMax = 16;
+/** Local retention counts as stuck if it has deleted nothing for this long. */
+const stuckAfterMs = 3_600_000;
 
 /**
  * Turns tiering on or off when `remote.storage.enable` changes, for the partitions that this broker
@@ -304,7 +306,7 @@ export class Tiering {
   }
 
   async #applyTotalRetention(copy: RemoteLog, log: PartitionLog): Promise<void> {
-    const { events, pauses } = this.#options;
+    const { clock, events, pauses } = this.#options;
     const { partition, leader } = copy;
     const { config } = log;
     if (config.retentionMs < 0 && config.retentionBytes < 0) {
@@ -325,7 +327,9 @@ export class Tiering {
     }
     if (!acceptsDeletions(copy)) return;
     const held = heldLogStart(holds, (delayMs) => ends.get(delayMs) ?? from);
-    const start = Math.max(held, releasedEnd?.() ?? 0);
+    // A tight disk costs the records in the bucket too, but only if local retention is stuck.
+    const sinceMs = clock.monotonicMs() - (this.#deletedAtMs.get(partition) ?? -Infinity);
+    const start = Math.max(held, sinceMs < stuckAfterMs ? 0 : (releasedEnd?.() ?? 0));
     if (start <= leader.logStart) return;
     const unpinned = partition.pins.announceDeletion(start);
     if (unpinned !== null && !isEndStalled(leader)) await unpinned;
