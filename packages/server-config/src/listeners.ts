@@ -66,13 +66,24 @@ export function resolveListeners(configured: ListenerSettings): Listeners {
   checkPorts(endpoints);
   checkRoles(settings, endpoints);
   checkAdvertised(settings, endpoints);
+  const isControllerListener = ({ name }: ListenerEndpoint): boolean =>
+    settings.controllerNames.includes(name);
+  const ofBroker = endpoints
+    .filter((endpoint) => !isControllerListener(endpoint))
+    .map((endpoint) => ({ ...endpoint, host: endpoint.host || settings.hostName }));
   const listeners = endpoints.map((endpoint) => {
     const advertised = advertisementOf(settings, endpoint);
-    const host = endpoint.host || interfaceOf(settings, { ...endpoint, host: advertised?.host });
+    // Other nodes find a listed controller in their list of voters, and not by its host name.
+    const isListed =
+      settings.advertised === null &&
+      settings.ownVoterHost !== null &&
+      isControllerListener(endpoint);
+    const told = { ...endpoint, host: isListed ? undefined : advertised?.host };
+    const host =
+      endpoint.host ||
+      interfaceOf({ ...settings, advertised: settings.advertised ?? ofBroker }, told);
     return { ...endpoint, host, advertised };
   });
-  const isControllerListener = ({ name }: Listener): boolean =>
-    settings.controllerNames.includes(name);
   const brokerListeners = listeners.filter((listener) => !isControllerListener(listener));
   return {
     brokerListeners,

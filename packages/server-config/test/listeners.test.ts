@@ -116,6 +116,12 @@ describe("listeners", () => {
       expect(hostsOf(load({ ...sample, ...changed }))).toEqual(hosts);
     });
 
+    test("binds loopback for a local voter beside a local broker, without any advertisement", () => {
+      const { KAFKA_ADVERTISED_LISTENERS: _, ...unadvertised } = sample;
+      const KAFKA_LISTENERS = `PLAINTEXT://${local}:9092,CONTROLLER://:9093`;
+      expect(hostsOf(load({ ...unadvertised, KAFKA_LISTENERS }))).toEqual([local, local, local]);
+    });
+
     test("binds all interfaces if it advertises the host name", () => {
       const { KAFKA_ADVERTISED_LISTENERS: _, ...unadvertised } = sample;
       const machine = { hostName: "broker-1", isOwnHost: () => true };
@@ -253,7 +259,7 @@ describe("listeners", () => {
     ],
     [
       "an explicit listener on all interfaces",
-      { ...local, KAFKA_LISTENERS: "PLAINTEXT://127.0.0.1:1,CONTROLLER://:9093" },
+      { ...local, KAFKA_LISTENERS: "PLAINTEXT://127.0.0.1:1,CONTROLLER://0.0.0.0:9093" },
       "0.0.0.0",
     ],
   ];
