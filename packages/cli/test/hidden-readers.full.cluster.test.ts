@@ -92,6 +92,17 @@ test("more partitions need no --yes without keys, or if every reader is known", 
   expect(await owner("topic alter shop.unread -p 3 --yes")).toMatchObject({ exitCode: 0 });
 });
 
+test("unread keys need --yes, even if the latest records have none", async () => {
+  await createWithRecord("shop.mixed", "ada");
+  await client.admin().resetGroupOffsets("shop.slow", { to: "earliest", topics: ["shop.mixed"] });
+  await client.producer().sendMany(
+    "shop.mixed",
+    Array.from({ length: 200 }, () => ({ value: "tick" })),
+  );
+  const run = commandsOf(cluster.security.admin);
+  expect(await run("topic alter shop.mixed -p 2")).toEqual(stopped(/unfinished records/));
+});
+
 test("a hidden app needs --yes even if its topic has no keys", async () => {
   await createWithRecord("shop.clicks", null);
   const stateDir = await mkdtemp(join(tmpdir(), "sordini-hidden-"));

@@ -5,19 +5,21 @@ import { listed } from "../errors.ts";
 
 const namedGroupsMax = 5;
 /** How many offsets at the end of each partition show whether a topic has keys. */
-const sampledOffsetsMax = 100;
+const sampledOffsetsMin = 100;
+const sampledOffsetsMax = 10_000;
 /** The console runs the check inside a broker, so it decompresses no larger batch. */
 const sampledBatchBytesMax = 16 << 20;
 
-/** Returns true if the topic has records, and none of each partition's latest ones has a key. */
+/** Returns true if the topic has records, and none of its latest or unread ones has a key. */
 export async function hasNoKeys(
   client: ClientApi,
-  topic: string,
+  { topic, lag }: { readonly topic: string; readonly lag: number },
   signal: AbortSignal,
 ): Promise<boolean> {
+  const count = Math.min(Math.max(lag, sampledOffsetsMin), sampledOffsetsMax);
   const ends = await client.admin().listOffsets([topic], "latest");
   const sources = ends.map(({ partition, offset }) => {
-    return { topic, partition, from: Math.max(0, (offset ?? 0) - sampledOffsetsMax) };
+    return { topic, partition, from: Math.max(0, (offset ?? 0) - count) };
   });
   await using consumer = client.consumer({
     stopAtEnd: true,
