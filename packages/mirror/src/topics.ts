@@ -94,6 +94,12 @@ export async function updateMirror(clusters: Clusters, pair: Pair): Promise<void
       ? []
       : [[key, value] as const],
   );
+  for (const [key, value] of changed) {
+    // An operator may have changed the copy, and must learn that the change did not last.
+    const own = copy.origins[key];
+    if (own?.source !== "topic") continue;
+    clusters.warn(`${name}: ${key} changes from ${own.value} to the source's ${value}.`);
+  }
   const resets = needed.flatMap(([key, value]) => (value === null ? [[key, null] as const] : []));
   // The minimum must fit the copy's replicas, so only the creation sets it.
   const isMinimumCopied = copy.settings[minimumKey] === original.settings[minimumKey];
