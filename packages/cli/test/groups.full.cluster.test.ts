@@ -6,7 +6,7 @@ import { type Admin, Client } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import kafkajs from "kafkajs";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { Recorder, runAt, type Fixture } from "./support/console.ts";
+import { Recorder, runAt, runInProcess, type Fixture } from "./support/console.ts";
 
 // Administers groups of Kafka clients through the CLI and the SDK.
 
@@ -245,6 +245,11 @@ test("creating an existing topic fails unless --if-not-exists is given", async (
   await refused("topic create orders", "exists");
   const lines = await outputOf("topic create orders --if-not-exists");
   expect(lines).toEqual(["topic orders already exists"]);
+  const { stderr } = await runInProcess(
+    "topic create orders --if-not-exists -c segment.ms=60000".split(" "),
+    cluster,
+  );
+  expect(stderr).toMatch(/already exists with segment.ms .* not "60000"/);
   await refused("topic create wide --replication-factor 9 --if-not-exists", "9");
   await refused("topic create orders --if-not-exists -c cleanup.policy=compact", 'not "compact"');
 });

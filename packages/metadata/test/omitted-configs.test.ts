@@ -57,6 +57,7 @@ test.each([
   "retention.ms=1000",
   "retention.bytes=1000",
   "sordini.durability=page-cache",
+  "flush.ms=100",
   "min.insync.replicas=1",
   "min.insync.replicas=2",
   "unclean.leader.election.enable=true",

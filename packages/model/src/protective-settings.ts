@@ -31,6 +31,17 @@ export const protectiveTopicSettings: ReadonlyMap<string, Protects> = new Map([
   ],
 ]);
 
+/** Returns false for a setting that does nothing under a topic's policy and durability. */
+export function hasEffect(
+  key: string,
+  { policy, durability }: { readonly policy: string; readonly durability: string },
+): boolean {
+  if (key.startsWith("flush.")) return durability !== "fsync";
+  if (key === "retention.ms" || key === "retention.bytes") return policy.includes("delete");
+  const isOfCleaner = key === "delete.retention.ms" || key.endsWith(".compaction.lag.ms");
+  return !isOfCleaner || policy.includes("compact");
+}
+
 /** A negative value means that there is no limit. */
 function limitOf(value: string): number {
   return Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value);

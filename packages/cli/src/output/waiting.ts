@@ -13,14 +13,14 @@ type Waiting = {
 
 export type OnWaiting = (waiting: Waiting) => void;
 
-/** Returns a logger that passes on only blocked operations and the warnings of a broker. */
+/** Returns a logger that passes on only blocked operations and the warnings about a result. */
 export function waitLogger(report: OnWaiting): ClientLogger {
   return {
     debug() {},
     info() {},
     warn(fields, reason) {
       if (fields.isBlocked === true) report(fields as Waiting);
-      if (fields.isFromBroker === true)
+      if (fields.isAboutResult === true)
         report({ reason, waitedMs: 0, partition: null, code: null });
     },
   };

@@ -2,7 +2,7 @@
 
 import { counted } from "@sordini/base";
 import { cli } from "@sordini/base/commands";
-import { protectiveTopicSettings } from "@sordini/model/protective-settings";
+import { hasEffect, protectiveTopicSettings } from "@sordini/model/protective-settings";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { isDenial, isUnknownTopic, SordiniError } from "../errors.ts";
 import { warnUser } from "../options/logger.ts";
@@ -40,11 +40,12 @@ export async function checkExistingTopics(
   const hasLongerDefault = await isSordini(context);
   return topics.flatMap((topic) => {
     const { name, config = {} } = topic;
+    const fields = { topic: name, isAboutResult: true };
     const entries = configs.get(name) ?? [];
     const differences = compareSize(topic, sizes.get(name));
     if (entries instanceof SordiniError) {
       const message = `Topic "${name}" already exists, and its settings were not compared`;
-      warnUser(context.runtime, { topic: name }, `${message}: ${entries.message}`);
+      warnUser(context.runtime, fields, `${message}: ${entries.message}`);
     } else {
       for (const pair of Object.entries(config)) {
         differences.push(...compareSetting(pair, entries, { hasLongerDefault }));
@@ -55,8 +56,7 @@ export async function checkExistingTopics(
       const message = explain(name, conflicts);
       return [{ name, error: new SordiniError("TOPIC_ALREADY_EXISTS", message, { topic: name }) }];
     }
-    if (differences.length > 0)
-      warnUser(context.runtime, { topic: name }, explain(name, differences));
+    if (differences.length > 0) warnUser(context.runtime, fields, explain(name, differences));
     return [];
   });
 }
@@ -89,8 +89,13 @@ function compareSetting(
     const text = `the default retention.ms, which can keep records longer than "${value}"`;
     return keepsLonger ? [{ text, setting }] : [];
   }
-  const protects = protectiveTopicSettings.get(key)?.(wanted, actual) === true;
-  const isConflict = key === policyKey || (protects && entry.source !== "topic");
+  const valueOf = (other: string) => entries.find((each) => each.key === other)?.value ?? "";
+  const settings = { policy: valueOf(policyKey), durability: valueOf("sordini.durability") };
+  const protects =
+    hasEffect(key, settings) && protectiveTopicSettings.get(key)?.(wanted, actual) === true;
+  // The topic cannot have a value such as "30d", and the brokers check only those of new topics.
+  const isMalformed = Number.isNaN(Number(wanted)) && /^-?\d+$/.test(actual);
+  const isConflict = key === policyKey || isMalformed || (protects && entry.source !== "topic");
   return [{ text: `${key} "${entry.value}", not "${value}"`, setting, isConflict }];
 }
 

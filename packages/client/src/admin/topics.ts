@@ -91,7 +91,7 @@ export async function deleteTopics(
     const { responses } = await change(context, request);
     for (const { name, errorCode, errorMessage } of responses) {
       if (errorCode !== 0 || !errorMessage) continue;
-      warnUser(context.runtime, { topic: name, isFromBroker: true }, errorMessage);
+      warnUser(context.runtime, { topic: name, isAboutResult: true }, errorMessage);
     }
     return topicOutcomes(topicNames, responses);
   });

@@ -35,7 +35,7 @@ async function existing(config: Config) {
 test.each<[Config, string, string]>([
   [{}, "retention.ms", "-1"],
   [{}, "retention.ms", "2592000000"],
-  [{}, "min.compaction.lag.ms", "1000"],
+  [{ "cleanup.policy": "compact" }, "min.compaction.lag.ms", "1000"],
   [{}, "min.insync.replicas", "3"],
   [{}, "cleanup.policy", "compact"],
   [{ "cleanup.policy": "compact,delete" }, "cleanup.policy", "compact"],
@@ -56,6 +56,8 @@ test.each<[Config, string, string]>([
 test.each<[Config, Omit<NewTopic, "name">, string]>([
   [{ "retention.ms": "60000" }, { config: { "retention.ms": "-1" } }, '"60000", not "-1"'],
   [{}, { config: { "retention.ms": "60000" } }, 'retention.ms "604800000", not "60000"'],
+  [{ "cleanup.policy": "compact" }, { config: { "retention.ms": "-1" } }, 'not "-1"'],
+  [{}, { config: { "delete.retention.ms": "999999999" } }, "delete.retention.ms"],
   [{}, { config: { "segment.ms": "60000" } }, "segment.ms"],
   [{}, { config: { "retension.ms": "-1" } }, "no setting retension.ms"],
   [{}, { partitions: 3 }, "1 partition, not 3"],
@@ -63,6 +65,11 @@ test.each<[Config, Omit<NewTopic, "name">, string]>([
 ])("ifNotExists only warns if a topic with %j lacks %j", async (own, topic, text) => {
   const { request } = await existing(own);
   expect(await request(topic)).toEqual([expect.stringContaining(text)]);
+});
+
+test("ifNotExists rejects a number that is none", async () => {
+  const { request } = await existing({});
+  await expect(request({ config: { "retention.ms": "30d" } })).rejects.toThrow('not "30d"');
 });
 
 test("ifNotExists says nothing if only the spelling differs", async () => {

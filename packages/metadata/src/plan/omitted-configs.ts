@@ -4,6 +4,7 @@ import { topicConfigs } from "@sordini/configs";
 import { queueTopicsKey } from "@sordini/model";
 import {
   differs,
+  hasEffect,
   isLargerLimit,
   type Protects,
   protectiveTopicSettings,
@@ -80,7 +81,16 @@ function isProtective(
   const protects = rules[setting.resource.type].get(setting.key);
   if (protects === undefined) return false;
   const reset = replay(image, { kind: "configSet", v: 1, ...setting, value: null });
-  return allStaticDefaults(image, context).some((defaults) =>
-    protects(effectiveText(image, setting, defaults), effectiveText(reset, setting, defaults)),
-  );
+  const { resource, key } = setting;
+  return allStaticDefaults(image, context).some((defaults) => {
+    if (resource.type === "topic") {
+      const durability = effectiveText(image, { resource, key: "sordini.durability" }, defaults);
+      // The same request may change the policy, so the settings of both policies count.
+      if (!hasEffect(key, { policy: "compact,delete", durability })) return false;
+    }
+    return protects(
+      effectiveText(image, setting, defaults),
+      effectiveText(reset, setting, defaults),
+    );
+  });
 }
