@@ -114,6 +114,17 @@ test("a follower's tight disk costs only enough of the largest surplus", async (
   expect([logs, clicks].map(world.logStartOf)).toEqual([6, 2]);
 });
 
+test("a follower with its own retention still asks for space", async () => {
+  const world = await start();
+  const logs = await world.topic("logs", ...segments(2));
+  const resource = { type: "broker", name: "3" } as const;
+  const changes = [{ resource, key: "log.retention.ms", value: "-1" }];
+  world.cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  world.fill(3, 5e6);
+  await world.logStartAfter(8);
+  expect(world.logStartOf(logs)).toBe(2);
+});
+
 test("a request for space does not cover the records that become surplus later", async () => {
   const world = await start();
   const logs = await world.topic("logs", ...segments(2));

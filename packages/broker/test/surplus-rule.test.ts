@@ -1,6 +1,11 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { planRelease, pressureOn, sizeOf } from "../src/retention/surplus-rule.ts";
+import {
+  hasSignificantSurplus,
+  isFilling,
+  planRelease,
+  sizeOf,
+} from "../src/retention/surplus-rule.ts";
 
 const megabyte = 1e6;
 
@@ -24,6 +29,7 @@ test.each([
     diskOf(860, { a: [10, 10, 10, 10, 11], b: [10, 10, 10] }),
     { a: 3, b: 1 },
   ],
+  ["all that is above 85%", diskOf(980, { a: [50, 50, 50, 50] }), { a: 3 }],
   ["no small surplus beside a large one", diskOf(990, { a: [30, 30], b: [0.05] }), { a: 2 }],
   ["nothing that is 1% of the free space", diskOf(800, { a: [1], b: [1] }), {}],
   ["many small ones that add up", diskOf(800, { a: [1], b: [1.1], c: [1] }), { b: 1 }],
@@ -32,14 +38,10 @@ test.each([
   expect(Object.fromEntries(planRelease(disk))).toEqual(starts);
 });
 
-test.each([
-  [600, 50, "none"],
-  [601, 50, "soon"],
-  [700, 50, "soon"],
-  [701, 50, "now"],
-  [800, 2, "none"],
-])("a disk at %d MB with a surplus of %d MB has the pressure %s", (used, surplus, pressure) => {
-  expect(pressureOn(diskOf(used, { a: [surplus] }))).toBe(pressure);
+test("a disk is filling above 60%, and its surplus matters above 1% of the free space", () => {
+  expect([600, 601].map((used) => isFilling(diskOf(used, {})))).toEqual([false, true]);
+  const disks = [2, 2.1].map((size) => diskOf(800, { a: [size] }));
+  expect(disks.map(hasSignificantSurplus)).toEqual([false, true]);
 });
 
 test("the rounds end below the mark or without a surplus, and never free too much", async () => {

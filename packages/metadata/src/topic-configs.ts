@@ -1,4 +1,4 @@
-import type { Millis, MinInsyncSetting } from "@sordini/base";
+import type { Millis, MinInsyncSetting, NodeId } from "@sordini/base";
 import type { CleanupPolicy } from "@sordini/configs";
 import { isMirrorMark, restorePendingKey, restoreSourceKey, restoreTimeKey } from "@sordini/model";
 import {
@@ -59,10 +59,7 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
   const hasFlushLimit =
     Math.min(value("flush.messages"), value("flush.ms")) < Number.MAX_SAFE_INTEGER;
   const restoredAt = configsOf(image, { type: "topic", name: topic }).get(restoreTimeKey);
-  const hasSurplus =
-    writerOf(image, topic) === "clients" &&
-    value("cleanup.policy").includes("delete") &&
-    !isTopicConfigSet(image, { topic, key: "retention.ms" }, defaults);
+  const hasSurplus = keepsSurplus(image, topic, defaults);
   // Total retention applies to the disk too, so -2 needs no limit of its own. Only the surplus does
   // not stay there.
   const localLimit = (key: "local.retention.ms" | "local.retention.bytes", unset: number) => {
@@ -109,6 +106,27 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
   if (config.localRetention === undefined || value("remote.log.copy.disable")) return unlimited;
   // A tiered topic arrives much faster than it was written, and may be larger than the disks.
   return { ...unlimited, localRetention: { retentionMs: -1, retentionBytes: 0 } };
+}
+
+/** Returns whether a broker with these defaults gives the topic the default retention. */
+function keepsSurplus(image: Image, topic: string, defaults: ConfigDefaults): boolean {
+  return (
+    writerOf(image, topic) === "clients" &&
+    topicConfigValue(image, { topic, key: "cleanup.policy" }, defaults).includes("delete") &&
+    !isTopicConfigSet(image, { topic, key: "retention.ms" }, defaults)
+  );
+}
+
+/**
+ * Returns the age at which a broker's records of a topic become surplus, or null if it keeps none.
+ * A follower needs its leader's value, and their files may differ.
+ */
+export function surplusAgeMs(image: Image, topic: string, brokerId: NodeId): Millis | null {
+  const settings = image.brokers.get(brokerId)?.replicaDefaults?.settings ?? [];
+  const staticConfigs = new Map(settings.map(({ key, value }) => [key, value]));
+  const defaults = { brokerId, staticConfigs };
+  if (!keepsSurplus(image, topic, defaults)) return null;
+  return topicConfigValue(image, { topic, key: "retention.ms" }, defaults);
 }
 
 /** Returns whether a restore is filling the topic, which clients cannot use until it has ended. */

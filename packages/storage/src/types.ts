@@ -176,8 +176,8 @@ export interface PartitionLog {
    * active segment has expired, it is rolled. The caller then passes the result to `raiseLogStart`.
    */
   sealExpired(highWatermark: Offset, options?: RetentionOptions): Offset;
-  /** Lists the segments that retention would delete at the Unix time `nowMs`, oldest first. */
-  expiredSegments(nowMs: Millis): readonly ExpiredSegment[];
+  /** Lists the segments that retention would delete, oldest first. */
+  expiredSegments(options: RetentionOptions): readonly ExpiredSegment[];
   reconfigure(config: LogConfig): void;
   /**
    * Below this offset, the cleaner has kept only the latest committed record of each key, and no

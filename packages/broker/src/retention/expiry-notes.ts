@@ -26,8 +26,6 @@ interface Note {
 
 /** How long a leader reports the dead letters that it has deleted. */
 const lostLettersMs = 7 * 86_400_000;
-/** The search for the last record passes at most this many markers and aborted records. */
-const skippedOffsetsMax = 16;
 const firstRecord = { kind: "extract", bytesMax: 1, omit: { headersBytesMax: 64 * 1024 } } as const;
 
 /** Remembers what health must know about expiring records, which cannot be read afterwards. */
@@ -52,8 +50,9 @@ export class ExpiryNotes {
   /** Returns null if the partition has lost no record, and is not about to. */
   expiryOf(leader: LeaderReplica): Expiry | null {
     const { ref, logStart } = leader;
-    // A consumer of transactions that has read everything stays one marker behind.
-    const end = Math.max(this.#notes.get(leader)?.end ?? 0, logStart - 1);
+    const note = this.#notes.get(leader);
+    // Without a note, a consumer that is one offset behind may only lack a transaction's marker.
+    const end = note !== undefined && note.checkedEnd >= logStart ? note.end : logStart - 1;
     const lettersFrom = this.#lettersFrom(leader);
     const { topicId, partition } = ref;
     return end > 0 ? { topicId, partition, logStart, end, lettersFrom } : null;
@@ -98,11 +97,11 @@ export class ExpiryNotes {
 
 /** Returns the offset after the last record below `end` that a consumer would receive. */
 async function endOfRecords(leader: LeaderReplica, end: Offset): Promise<Offset> {
-  const lowest = Math.max(leader.logStart, end - skippedOffsetsMax);
-  let after = end;
-  while (after > lowest) {
-    if ((await findFirstRecord(leader, { from: after - 1, end })) !== "noRecord") break;
-    after -= 1;
+  let [low, high] = [leader.logStart, end];
+  // The last offset is nearly always a record. Otherwise this bisects the log.
+  for (let from = end - 1; low < high; from = Math.floor((low + high) / 2)) {
+    if ((await findFirstRecord(leader, { from, end })) === "noRecord") high = from;
+    else low = from + 1;
   }
-  return after;
+  return high;
 }

@@ -7,7 +7,7 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
-import { partitionOf, type PartitionRef } from "@sordini/metadata";
+import { partitionOf, type PartitionRef, surplusAgeMs } from "@sordini/metadata";
 import type { ExpiredSegment } from "@sordini/storage";
 import * as v from "valibot";
 import type { DirectoryDescription } from "../api.ts";
@@ -18,7 +18,13 @@ import { type CallPeer, partitionFields, peerMethod, quantity } from "../ports/p
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { chunksOf } from "../requests/operation.ts";
-import { planRelease, pressureOn, sizeOf, type SurplusDisk } from "./surplus-rule.ts";
+import {
+  hasSignificantSurplus,
+  isFilling,
+  planRelease,
+  sizeOf,
+  type SurplusDisk,
+} from "./surplus-rule.ts";
 
 /** A replica's wish that a partition's surplus below `start` be deleted. */
 export interface SurplusRelease extends PartitionRef {
@@ -52,9 +58,13 @@ export interface SurplusMonitorOptions {
   readonly checkMs: Millis;
 }
 
-/** A move or a busy producer can fill a disk between two checks of retention. */
-const roundMs = 5_000;
-const roundMsUnderPressure = 1_000;
+/**
+ * A move or a busy producer can fill a disk within seconds. The interval grows with the number of
+ * logs, which bounds the cost, and is longest while no surplus matters.
+ */
+const roundMsMin = 250;
+const roundMsPerLog = 1;
+const roundMsMax = 5_000;
 
 /**
  * Keeps the surplus from filling this broker's disks. It only proposes deletions. The leaders
@@ -71,7 +81,7 @@ export class SurplusMonitor {
     this.#options = options;
   }
 
-  start(delayMs = roundMs): void {
+  start(delayMs = 4 * roundMsMin): void {
     const { timers, checkMs } = this.#options;
     this.#timer = timers.after(Math.min(delayMs, checkMs), () => {
       void this.#runRound().then((nextMs) => {
@@ -94,7 +104,8 @@ export class SurplusMonitor {
 
   /** Resolves to the delay before the next round. */
   async #runRound(): Promise<Millis> {
-    const disks = (await this.#measure()).filter((disk) => pressureOn(disk) !== "none");
+    const all = (await this.#measure()).filter(hasSignificantSurplus);
+    const disks = all.filter(isFilling);
     const starts = new Map<Partition, Offset>();
     for (const disk of disks) {
       const surplus = new Map<Partition, readonly ExpiredSegment[]>();
@@ -112,7 +123,9 @@ export class SurplusMonitor {
     const byLeader = Map.groupBy(starts, ([{ ref }]) => partitionOf(image, ref)?.leader ?? -1);
     this.#accepted = new Map();
     await Promise.all([...byLeader].map(([nodeId, led]) => this.#callLeader(nodeId, led)));
-    return disks.some((disk) => pressureOn(disk) === "now") ? roundMsUnderPressure : roundMs;
+    if (all.length === 0) return roundMsMax;
+    const logCount = [...this.#options.partitions].length;
+    return Math.min(roundMsMax, Math.max(roundMsMin, roundMsPerLog * logCount));
   }
 
   /** The logs are read before the disks, so that a deletion in between is not made up for. */
@@ -142,9 +155,16 @@ export class SurplusMonitor {
   }
 
   #surplusOf(partition: Partition, delayMs: Millis): readonly ExpiredSegment[] {
-    if (partition.log === null || partition.config.surplusMs === 0) return [];
-    const nowMs = this.#options.clock.retentionTimeMs - surplusDelayOf(partition) - delayMs;
-    return partition.log.expiredSegments(nowMs);
+    const { view, clock } = this.#options;
+    const leader = partitionOf(view.image, partition.ref)?.leader ?? -1;
+    const retentionMs = surplusAgeMs(
+      view.image,
+      partition.topicName,
+      leader === -1 ? view.nodeId : leader,
+    );
+    if (partition.log === null || retentionMs === null) return [];
+    const nowMs = clock.retentionTimeMs - surplusDelayOf(partition) - delayMs;
+    return partition.log.expiredSegments({ nowMs, limits: { retentionMs, retentionBytes: -1 } });
   }
 
   /** The next round repeats a call that has failed, and meanwhile counts on other partitions. */

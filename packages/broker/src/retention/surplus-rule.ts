@@ -16,6 +16,8 @@ const negligibleBytesMin = 64 * 1024;
  * and each of them sees the whole excess.
  */
 const excessFractionPerRound = 0.25;
+/** Whatever is above this use goes in one round, because writes are about to fail. */
+const urgentFraction = 0.85;
 
 /** A disk, and the surplus segments of each of its logs, oldest first. */
 export interface SurplusDisk<Log> {
@@ -31,7 +33,11 @@ export interface SurplusDisk<Log> {
  */
 export function planRelease<Log>(disk: SurplusDisk<Log>): Map<Log, Offset> {
   const excessBytes = bytesAbove(disk, usedFractionMax);
-  let wantedBytes = Math.min(excessBytes * excessFractionPerRound, significantBytes(disk));
+  const stepBytes = Math.max(
+    excessBytes * excessFractionPerRound,
+    bytesAbove(disk, urgentFraction),
+  );
+  let wantedBytes = Math.min(stepBytes, significantBytes(disk));
   const starts = new Map<Log, Offset>();
   if (wantedBytes <= 0) return starts;
   const ranked = [];
@@ -53,10 +59,14 @@ export function planRelease<Log>(disk: SurplusDisk<Log>): Map<Log, Offset> {
   return starts;
 }
 
-/** Returns whether the disk must give up surplus "now", may have to "soon", or keeps all of it. */
-export function pressureOn(disk: SurplusDisk<unknown>): "now" | "soon" | "none" {
-  if (significantBytes(disk) <= 0 || bytesAbove(disk, warningUsedFraction) <= 0) return "none";
-  return bytesAbove(disk, usedFractionMax) > 0 ? "now" : "soon";
+/** Returns whether deleting the disk's surplus would make a difference. */
+export function hasSignificantSurplus(disk: SurplusDisk<unknown>): boolean {
+  return significantBytes(disk) > 0;
+}
+
+/** Returns whether the disk is so full that it may soon have to give up its surplus. */
+export function isFilling(disk: SurplusDisk<unknown>): boolean {
+  return bytesAbove(disk, warningUsedFraction) > 0;
 }
 
 /** Adds up the sizes of segments. */

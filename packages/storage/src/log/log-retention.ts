@@ -1,4 +1,4 @@
-import { assert, type Millis, type Offset } from "@sordini/base";
+import { assert, type Offset } from "@sordini/base";
 import type { RetentionOptions } from "../retention-options.ts";
 import type { ExpiredSegment, PartitionLog } from "../types.ts";
 import { recordLogStart } from "./deletion-files.ts";
@@ -39,9 +39,9 @@ export class LogRetention {
   }
 
   /** See `PartitionLog.expiredSegments`. */
-  expiredSegments(nowMs: Millis): readonly ExpiredSegment[] {
+  expiredSegments(options: RetentionOptions): readonly ExpiredSegment[] {
     const { segments, logStart, logEnd } = this.#contents;
-    const start = this.#expiredEnd(logEnd, { nowMs });
+    const start = this.#expiredEnd(logEnd, options);
     if (start <= logStart) return [];
     const { all } = segments;
     return all

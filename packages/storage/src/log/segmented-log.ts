@@ -266,8 +266,8 @@ export class SegmentedLog implements PartitionLog {
     return this.#retention.sealExpired(highWatermark, options);
   }
 
-  expiredSegments(nowMs: Millis): readonly ExpiredSegment[] {
-    return this.#retention.expiredSegments(nowMs);
+  expiredSegments(options = {}): readonly ExpiredSegment[] {
+    return this.#retention.expiredSegments(options);
   }
 
   get tombstones(): TombstoneSummary | null {

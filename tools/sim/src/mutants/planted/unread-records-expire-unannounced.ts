@@ -8,8 +8,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/retention/expiry-notes.ts",
-      fragment: "this.#notes.get(leader)?.end ?? 0, logStart - 1",
-      replacement: "0, logStart - 1",
+      fragment: "? note.end : logStart - 1",
+      replacement: "? logStart - 1 : logStart - 1",
     },
   ],
 } satisfies Mutant;
