@@ -71,7 +71,7 @@ export async function checkAddedPartitions(
   };
   if (unknown.length === 0 && !readers?.unfinished) return report;
   // If the records cannot be read, they may have keys, and the report stands.
-  const sample = hasNoKeys(client, { topic, lag: readers?.lag ?? 0 }, signal);
+  const sample = hasNoKeys(client, { topic, groups: readers?.groups ?? [] }, signal);
   const isKeyless = await attempt("the records have keys", sample);
   return isKeyless === true ? { risks: certain, warnings: ofApps } : report;
 }
@@ -102,8 +102,7 @@ async function checkReaders(
         `not read its description in topic "${statusTopicOf(group)}".`,
     );
   }
-  const lag = groups.reduce((largest, each) => Math.max(largest, each.lag ?? 0), 0);
-  return { unfinished, unknown, hiddenApps, lag };
+  return { unfinished, unknown, hiddenApps, groups };
 }
 
 function reasonToStop({ nodes, subtopologies }: AppDescription, topic: string): string | null {

@@ -4,19 +4,21 @@ import type { Admin, ClientApi, GroupSummary } from "@sordini/client";
 import { listed } from "../errors.ts";
 
 const namedGroupsMax = 5;
-/** How many offsets at the end of each partition show whether a topic has keys. */
+/** The sample covers the groups' lag at the end of each partition, within these bounds. */
 const sampledOffsetsMin = 100;
 const sampledOffsetsMax = 10_000;
 /** The console runs the check inside a broker, so it decompresses no larger batch. */
 const sampledBatchBytesMax = 16 << 20;
 
-/** Returns true if the topic has records, and none of its latest or unread ones has a key. */
+/** Returns true if the topic has records, and a sample of its latest ones has no key. */
 export async function hasNoKeys(
   client: ClientApi,
-  { topic, lag }: { readonly topic: string; readonly lag: number },
+  { topic, groups }: { readonly topic: string; readonly groups: readonly GroupSummary[] },
   signal: AbortSignal,
 ): Promise<boolean> {
-  const count = Math.min(Math.max(lag, sampledOffsetsMin), sampledOffsetsMax);
+  const lags = groups.map((each) => (hasNotCommitted(each) ? Infinity : (each.lag ?? 0)));
+  const unread = lags.reduce((largest, lag) => Math.max(largest, lag), sampledOffsetsMin);
+  const count = Math.min(unread, sampledOffsetsMax);
   const ends = await client.admin().listOffsets([topic], "latest");
   const sources = ends.map(({ partition, offset }) => {
     return { topic, partition, from: Math.max(0, (offset ?? 0) - count) };
