@@ -125,6 +125,14 @@ test("a follower with its own retention still asks for space", async () => {
   expect(world.logStartOf(logs)).toBe(2);
 });
 
+test("a disk that is slow to show a deletion does not cause more of them", async () => {
+  const world = await start();
+  const logs = await world.topic("logs", ...segments(6));
+  world.cluster.disks.get(3)!.size = { totalBytes: diskBytes, usedBytes: () => 0.71 * diskBytes };
+  await world.logStartAfter(8);
+  expect(world.logStartOf(logs)).toBe(1);
+});
+
 test("a request for space does not cover the records that become surplus later", async () => {
   const world = await start();
   const logs = await world.topic("logs", ...segments(2));
@@ -138,7 +146,7 @@ test("a request for space does not cover the records that become surplus later",
 });
 
 test.each([
-  { code: "ENOSPC", logStart: 2 },
+  { code: "ENOSPC", logStart: 1 },
   { code: "EMFILE", logStart: 0 },
 ] as const)("a disk that reports space but fails with $code", async ({ code, logStart }) => {
   const world = await start();

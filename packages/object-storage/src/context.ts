@@ -21,6 +21,8 @@ export const defaultRemoteLimits = {
   deletionWaitMs: 25_000,
   /** The least time between two deletions by local retention while a replica is catching up. */
   catchUpMs: 10_000,
+  /** Local retention counts as stuck once a leader has deleted nothing for this long. */
+  stuckAfterMs: 3_600_000,
   /** How often the partitions that have changed are checked. */
   uploadCheckMs: 1000,
   /** The pause after an error. */

@@ -14,7 +14,7 @@ async function start(given: Record<string, string>, limits: Parameters<typeof st
     ...given,
   };
   const s = await startUploading({ configs }, { blockBytes: 100_000, ...limits });
-  s.cluster.retentionCheckMs = 200;
+  s.cluster.retentionCheckMs = 1_000;
   await s.restart(1, s.store);
   const wallMs = s.time.wallMs.bind(s.time);
   let jumpedMs = 0;
@@ -48,14 +48,19 @@ test.each([7.5, 20])(
   },
 );
 
-test("a tiered topic's surplus leaves a tight disk after a day without the store", async () => {
-  const { s, write, pass, fillDisk } = await start(tiered, { objectBytes: 1e6 });
+test("a tiered topic's surplus leaves a tight disk once the store has long been down", async () => {
+  const { s, write, pass, fillDisk } = await start(tiered, {
+    objectBytes: 1e6,
+    stuckAfterMs: 100_000,
+  });
   s.store.onCall = () => "unavailable";
   await write(2);
   fillDisk();
   await pass(7.5);
   expect(s.log().logStart).toBe(0);
-  await pass(1, 120_000);
+  await pass(1);
+  expect(s.log().logStart).toBe(0);
+  await s.time.advance(90_000);
   expect(s.log().logStart).toBe(6);
 });
 

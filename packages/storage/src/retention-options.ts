@@ -15,5 +15,9 @@ export interface RetentionOptions {
    */
   readonly ignoresFutureTimestamps?: boolean;
   /** Replaces the limits of the log's configuration. */
-  readonly limits?: { readonly retentionMs: Millis; readonly retentionBytes: number };
+  readonly limits?: {
+    readonly retentionMs: Millis;
+    readonly retentionFromMs?: Millis | undefined;
+    readonly retentionBytes: number;
+  };
 }

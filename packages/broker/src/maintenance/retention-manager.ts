@@ -75,7 +75,7 @@ export class RetentionManager {
   readonly #options: RetentionManagerOptions;
   readonly #notes: ExpiryNotes;
   readonly #releases = new WeakMap<LeaderReplica, Release>();
-  /** The start that the latest check would have chosen without any surplus. */
+  /** The highest start that a replica may request, as of the latest check. */
   readonly #releasable = new WeakMap<LeaderReplica, Offset>();
   /** The partitions for which a `request` is running. */
   readonly #requested = new Set<Partition>();
@@ -236,6 +236,8 @@ export class RetentionManager {
       return Math.min(this.#releases.get(leader)?.start ?? 0, releasable);
     };
     if (partition.cold.ownsLogStart) {
+      // Only a tier that is stuck calls `releasedEnd`.
+      this.#releasable.delete(leader);
       const onExpiring = (expiringEnd: Offset) => this.#notes.note(leader, expiringEnd);
       return partition.cold.scheduleRetention({ holds, onExpiring, releasedEnd });
     }

@@ -50,12 +50,17 @@ export class ExpiryNotes {
   /** Returns null if the partition has lost no record, and is not about to. */
   expiryOf(leader: LeaderReplica): Expiry | null {
     const { ref, logStart } = leader;
-    const note = this.#notes.get(leader);
-    // Without a note, a consumer that is one offset behind may only lack a transaction's marker.
-    const end = note !== undefined && note.checkedEnd >= logStart ? note.end : logStart - 1;
+    const end = this.#endOf(leader);
     const lettersFrom = this.#lettersFrom(leader);
     const { topicId, partition } = ref;
     return end > 0 ? { topicId, partition, logStart, end, lettersFrom } : null;
+  }
+
+  #endOf(leader: LeaderReplica): Offset {
+    const { logStart } = leader;
+    const note = this.#notes.get(leader);
+    // Without a note, a consumer that is one offset behind may only lack a transaction's marker.
+    return note !== undefined && note.checkedEnd >= logStart ? note.end : logStart - 1;
   }
 
   #lettersFrom(leader: LeaderReplica): Offset | null {
@@ -68,7 +73,10 @@ export class ExpiryNotes {
     const from = this.#lettersFrom(leader) ?? leader.logStart;
     let note: Note = { checkedEnd, end: checkedEnd, letters: null };
     try {
-      note = { ...note, end: await endOfRecords(leader, checkedEnd) };
+      const [found, known] = [await endOfRecords(leader, checkedEnd), this.#endOf(leader)];
+      // If none is about to go, the last record has been deleted already.
+      const deletedEnd = known <= leader.logStart ? known : leader.logStart - 1;
+      note = { ...note, end: found > leader.logStart ? found : deletedEnd };
       if (await this.#startsWithLetter(leader, checkedEnd)) {
         note = { ...note, letters: { from, seenAtMs: this.#options.clock.wallMs() } };
       }

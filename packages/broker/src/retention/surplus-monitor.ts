@@ -65,6 +65,12 @@ export interface SurplusMonitorOptions {
 const roundMsMin = 250;
 const roundMsPerLog = 1;
 const roundMsMax = 5_000;
+/** Some file systems take this long to show a deletion as free space. */
+const settleMs = 10_000;
+
+interface Disk extends SurplusDisk<Partition> {
+  readonly path: string;
+}
 
 /**
  * Keeps the surplus from filling this broker's disks. It only proposes deletions. The leaders
@@ -74,6 +80,8 @@ export class SurplusMonitor {
   readonly #options: SurplusMonitorOptions;
   /** The responses of the previous round. A plan counts on no deletion that a leader refuses. */
   #accepted = new Map<Partition, Offset>();
+  /** What each directory had free when this broker last requested a deletion for it. */
+  readonly #requests = new Map<string, { readonly freeBytes: number; readonly atMs: Millis }>();
   #timer: Timer | undefined;
   #isStopped = false;
 
@@ -81,7 +89,7 @@ export class SurplusMonitor {
     this.#options = options;
   }
 
-  start(delayMs = 4 * roundMsMin): void {
+  start(delayMs = roundMsMin): void {
     const { timers, checkMs } = this.#options;
     this.#timer = timers.after(Math.min(delayMs, checkMs), () => {
       void this.#runRound().then((nextMs) => {
@@ -115,7 +123,7 @@ export class SurplusMonitor {
         surplus.set(partition, deletable);
         starts.set(partition, 0);
       }
-      for (const [partition, start] of planRelease({ ...disk, surplus })) {
+      for (const [partition, start] of this.#plan({ ...disk, surplus })) {
         starts.set(partition, start);
       }
     }
@@ -128,8 +136,19 @@ export class SurplusMonitor {
     return Math.min(roundMsMax, Math.max(roundMsMin, roundMsPerLog * logCount));
   }
 
+  /** A reading that has not changed since the last deletion must not cause another one. */
+  #plan(disk: Disk): ReadonlyMap<Partition, Offset> {
+    const { path, freeBytes } = disk;
+    const atMs = this.#options.clock.monotonicMs();
+    const last = this.#requests.get(path);
+    if (last?.freeBytes === freeBytes && atMs - last.atMs < settleMs) return new Map();
+    const starts = planRelease(disk);
+    if (starts.size > 0) this.#requests.set(path, { freeBytes, atMs });
+    return starts;
+  }
+
   /** The logs are read before the disks, so that a deletion in between is not made up for. */
-  async #measure(): Promise<SurplusDisk<Partition>[]> {
+  async #measure(): Promise<Disk[]> {
     const { partitions, describeDirectories } = this.#options;
     const all = new Map<Partition, readonly ExpiredSegment[]>();
     const background = backgroundOf(this.#options);
@@ -139,7 +158,7 @@ export class SurplusMonitor {
       if (segments.length > 0) all.set(partition, segments);
     }
     if (all.size === 0) return [];
-    return (await describeDirectories()).flatMap(({ space, isOutOfSpace, logs }) => {
+    return (await describeDirectories()).flatMap(({ path, space, isOutOfSpace, logs }) => {
       if (space === null) return [];
       const surplus = new Map<Partition, readonly ExpiredSegment[]>();
       for (const partition of logs.flatMap((ref) => partitions.get(ref) ?? [])) {
@@ -147,10 +166,10 @@ export class SurplusMonitor {
         if (segments !== undefined) surplus.set(partition, segments);
       }
       const capacityBytes = space.totalBytes - space.reservedBytes;
-      if (!isOutOfSpace) return { capacityBytes, freeBytes: space.usableBytes, surplus };
+      if (!isOutOfSpace) return { path, capacityBytes, freeBytes: space.usableBytes, surplus };
       // The file system may report space that a quota denies, so the logs are all that fits.
       const logBytes = logs.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-      return { capacityBytes: Math.min(capacityBytes, logBytes), freeBytes: 0, surplus };
+      return { path, capacityBytes: Math.min(capacityBytes, logBytes), freeBytes: 0, surplus };
     });
   }
 
@@ -164,7 +183,9 @@ export class SurplusMonitor {
     );
     if (partition.log === null || retentionMs === null) return [];
     const nowMs = clock.retentionTimeMs - surplusDelayOf(partition) - delayMs;
-    return partition.log.expiredSegments({ nowMs, limits: { retentionMs, retentionBytes: -1 } });
+    const { retentionFromMs } = partition.config;
+    const limits = { retentionMs, retentionFromMs, retentionBytes: -1 };
+    return partition.log.expiredSegments({ nowMs, limits });
   }
 
   /** The next round repeats a call that has failed, and meanwhile counts on other partitions. */

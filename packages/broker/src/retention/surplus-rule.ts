@@ -28,8 +28,8 @@ export interface SurplusDisk<Log> {
 
 /**
  * Returns the new start of each log that must give up records in this round. The log with the most
- * surplus always gives the next segment. If 100 bytes must go, and two logs have five and two
- * segments of 50 bytes, the first gives two segments and the second none.
+ * surplus always gives the next segment. If the round frees 100 bytes, and two logs have five and
+ * two segments of 50 bytes, the first gives two segments and the second none.
  */
 export function planRelease<Log>(disk: SurplusDisk<Log>): Map<Log, Offset> {
   const excessBytes = bytesAbove(disk, usedFractionMax);

@@ -38,8 +38,6 @@ export interface TieringOptions {
 }
 
 const jobsMax = 16;
-/** Local retention counts as stuck if it has deleted nothing for this long. */
-const stuckAfterMs = 3_600_000;
 
 /**
  * Turns tiering on or off when `remote.storage.enable` changes, for the partitions that this broker
@@ -62,6 +60,8 @@ export class Tiering {
   readonly #postponed = new Set<Partition>();
   /** When local retention last deleted records, on the monotonic clock. */
   readonly #deletedAtMs = new WeakMap<Partition, Millis>();
+  /** When each leader first applied total retention, on the monotonic clock. */
+  readonly #ledSinceMs = new WeakMap<LeaderReplica, Millis>();
   #timer: Timer | null = null;
 
   constructor(options: TieringOptions) {
@@ -306,7 +306,7 @@ export class Tiering {
   }
 
   async #applyTotalRetention(copy: RemoteLog, log: PartitionLog): Promise<void> {
-    const { clock, events, pauses } = this.#options;
+    const { clock, events, pauses, remote } = this.#options;
     const { partition, leader } = copy;
     const { config } = log;
     if (config.retentionMs < 0 && config.retentionBytes < 0) {
@@ -328,8 +328,13 @@ export class Tiering {
     if (!acceptsDeletions(copy)) return;
     const held = heldLogStart(holds, (delayMs) => ends.get(delayMs) ?? from);
     // A tight disk costs the records in the bucket too, but only if local retention is stuck.
-    const sinceMs = clock.monotonicMs() - (this.#deletedAtMs.get(partition) ?? -Infinity);
-    const start = Math.max(held, sinceMs < stuckAfterMs ? 0 : (releasedEnd?.() ?? 0));
+    const ledSinceMs = this.#ledSinceMs.getOrInsert(leader, clock.monotonicMs());
+    const sinceMs =
+      clock.monotonicMs() - Math.max(ledSinceMs, this.#deletedAtMs.get(partition) ?? -Infinity);
+    const start = Math.max(
+      held,
+      sinceMs < remote.context.limits.stuckAfterMs ? 0 : (releasedEnd?.() ?? 0),
+    );
     if (start <= leader.logStart) return;
     const unpinned = partition.pins.announceDeletion(start);
     if (unpinned !== null && !isEndStalled(leader)) await unpinned;
