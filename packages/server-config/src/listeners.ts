@@ -159,13 +159,14 @@ function interfaceOf(
   settings: ListenerSettings,
   { name, host }: { readonly name: string; readonly host: string | undefined },
 ): string {
-  const { isContainer, controllerNames, voterHosts, advertised } = settings;
+  const { isContainer, controllerNames, voterHosts, ownVoterHost, advertised } = settings;
   if (isContainer) return "0.0.0.0";
-  if (host === undefined) return peerInterface({ ...settings, advertised: advertised ?? [] });
+  const told = host ?? peerInterface({ ...settings, advertised: advertised ?? [] });
   // Other nodes find a controller in their list of voters, whatever it advertises.
-  const hasRemotePeers = controllerNames.includes(name) && !voterHosts.every(isLoopback);
-  if (hasRemotePeers || !isLoopback(host)) return "0.0.0.0";
-  return host.toLowerCase() === "localhost" ? "127.0.0.1" : host;
+  const isController = controllerNames.includes(name);
+  if (!isLoopback(told) || (isController && !voterHosts.every(isLoopback))) return "0.0.0.0";
+  const address = (isController ? ownVoterHost : null) ?? told;
+  return address.toLowerCase() === "localhost" ? "127.0.0.1" : address;
 }
 
 /** Without a controller listener, the port comes from the voters, so the error names that key. */

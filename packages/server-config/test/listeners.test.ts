@@ -110,6 +110,8 @@ describe("listeners", () => {
       [{ KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://localhost:9092" }, [local, local, local]],
       [{ KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://broker-1:9092" }, [all, all, all]],
       [{ KAFKA_CONTROLLER_QUORUM_VOTERS: "1@localhost:9093,2@b:9093" }, [local, all, all]],
+      [{ KAFKA_CONTROLLER_QUORUM_VOTERS: "1@127.0.0.2:9093" }, [local, "127.0.0.2", local]],
+      [{ KAFKA_CONTROLLER_QUORUM_VOTERS: "1@[::1]:9093" }, [local, "::1", local]],
       [{ KAFKA_LISTENERS: "PLAINTEXT://0.0.0.0:9092,CONTROLLER://:9093" }, [all, local, all]],
       [{ SORDINI_HTTP_LISTENERS: "http://0.0.0.0:8080" }, [local, local, all]],
     ])("with %j, the broker, the controller and HTTP bind %j", (changed, hosts) => {
