@@ -1,4 +1,4 @@
-import { sleep } from "@sordini/base";
+import { isFailure, sleep } from "@sordini/base";
 import { expect, test } from "vitest";
 import { startUploading } from "./uploading-cluster.ts";
 
@@ -30,8 +30,8 @@ async function start(given: Record<string, string>, limits: Parameters<typeof st
     jumpedMs += days * dayMs;
     return s.time.advance(forMs);
   };
-  const fillDisk = () => {
-    s.cluster.disks.get(1)!.size = { totalBytes: 20e6, usedBytes: () => 19e6 };
+  const fillDisk = (usedBytes = 19e6) => {
+    s.cluster.disks.get(1)!.size = { totalBytes: 20e6, usedBytes: () => usedBytes };
   };
   return { s, write, pass, fillDisk };
 }
@@ -64,7 +64,10 @@ test("a tiered topic's surplus leaves a tight disk once the store has long been 
   expect(s.log().logStart).toBe(6);
 });
 
-test("the surplus waits for the upload of a backup's cut", async () => {
+test.each([
+  { percent: 80, logStart: 0 },
+  { percent: 95, logStart: 4 },
+])("a disk at $percent% waits for a backup's cut only if it can", async (given) => {
   const limits = { objectBytes: 150_000, uploadDelayMs: 1e12, deletionWaitMs: 25_000 };
   const { s, write, pass, fillDisk } = await start({}, limits);
   await s.upload();
@@ -72,9 +75,10 @@ test("the surplus waits for the upload of a backup's cut", async () => {
   s.store.onCall = ({ operation }) => (operation === "put" ? sleep(s.time, 1_000) : undefined);
   await write(8, 0);
   const cut = s.retain();
-  fillDisk();
+  fillDisk(given.percent * 200_000);
   await pass(0, 3_000);
-  expect(await s.finish(cut.upload(30_000))).not.toHaveProperty("error");
+  expect(s.log().logStart).toBe(given.logStart);
+  expect(isFailure(await s.finish(cut.upload(30_000)))).toBe(given.logStart > 0);
   await pass(0);
   expect(s.log().logStart).toBe(4);
 });

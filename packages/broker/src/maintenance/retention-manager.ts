@@ -122,7 +122,7 @@ export class RetentionManager {
   }
 
   /** See `releaseSurplus`. */
-  #release({ start, ...ref }: SurplusRelease): Offset {
+  #release({ start, isUrgent, ...ref }: SurplusRelease): Offset {
     const partition = this.#options.partitions.get(ref);
     const leader = leaderReplicaOf(partition);
     if (partition === undefined || leader === null) return 0;
@@ -131,7 +131,8 @@ export class RetentionManager {
     // A request never covers records that become surplus later, when the disk may have space.
     const granted = Math.max(Math.min(start, releasable), this.#releases.get(leader)?.start ?? 0);
     this.#releases.set(leader, { start: granted, calledAtMs: this.#options.clock.monotonicMs() });
-    if (isNewPressure || granted > leader.logStart) this.request(partition, { awaitsPins: true });
+    if (isNewPressure || granted > leader.logStart)
+      this.request(partition, { awaitsPins: !isUrgent });
     return releasable;
   }
 

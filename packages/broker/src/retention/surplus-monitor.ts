@@ -21,6 +21,7 @@ import { chunksOf } from "../requests/operation.ts";
 import {
   hasSignificantSurplus,
   isFilling,
+  isUrgent,
   planRelease,
   sizeOf,
   type SurplusDisk,
@@ -29,6 +30,8 @@ import {
 /** A replica's wish that a partition's surplus below `start` be deleted. */
 export interface SurplusRelease extends PartitionRef {
   readonly start: Offset;
+  /** True if the deletion must not wait for any `LogPin`. */
+  readonly isUrgent: boolean;
 }
 
 /**
@@ -39,7 +42,7 @@ export const releaseSurplus = peerMethod<readonly SurplusRelease[], readonly Off
   name: "releaseSurplus",
   route: "direct",
   request: v.pipe(
-    v.array(v.object({ ...partitionFields, start: quantity })),
+    v.array(v.object({ ...partitionFields, start: quantity, isUrgent: v.boolean() })),
     v.maxLength(entriesPerStepMax),
   ),
   response: v.array(quantity),
@@ -114,21 +117,23 @@ export class SurplusMonitor {
   async #runRound(): Promise<Millis> {
     const all = (await this.#measure()).filter(hasSignificantSurplus);
     const disks = all.filter(isFilling);
-    const starts = new Map<Partition, Offset>();
+    const releases = new Map<Partition, SurplusRelease>();
     for (const disk of disks) {
       const surplus = new Map<Partition, readonly ExpiredSegment[]>();
       for (const [partition, segments] of disk.surplus) {
         const accepted = this.#accepted.get(partition) ?? 0;
         const deletable = segments.filter(({ end }) => end <= accepted);
         surplus.set(partition, deletable);
-        starts.set(partition, 0);
       }
-      for (const [partition, start] of this.#plan({ ...disk, surplus })) {
-        starts.set(partition, start);
+      const starts = this.#plan({ ...disk, surplus });
+      for (const replica of surplus.keys()) {
+        const { topicId, partition } = replica.ref;
+        const start = starts.get(replica) ?? 0;
+        releases.set(replica, { topicId, partition, start, isUrgent: isUrgent(disk) });
       }
     }
     const { image } = this.#options.view;
-    const byLeader = Map.groupBy(starts, ([{ ref }]) => partitionOf(image, ref)?.leader ?? -1);
+    const byLeader = Map.groupBy(releases, ([{ ref }]) => partitionOf(image, ref)?.leader ?? -1);
     this.#accepted = new Map();
     await Promise.all([...byLeader].map(([nodeId, led]) => this.#callLeader(nodeId, led)));
     if (all.length === 0) return roundMsMax;
@@ -182,19 +187,21 @@ export class SurplusMonitor {
       leader === -1 ? view.nodeId : leader,
     );
     if (partition.log === null || retentionMs === null) return [];
-    const nowMs = clock.retentionTimeMs - surplusDelayOf(partition) - delayMs;
+    // A suspect clock may propose, because the leader goes by its own.
+    const nowMs = clock.wallMs() - surplusDelayOf(partition) - delayMs;
     const { retentionFromMs } = partition.config;
     const limits = { retentionMs, retentionFromMs, retentionBytes: -1 };
     return partition.log.expiredSegments({ nowMs, limits });
   }
 
   /** The next round repeats a call that has failed, and meanwhile counts on other partitions. */
-  async #callLeader(nodeId: NodeId, starts: readonly [Partition, Offset][]): Promise<void> {
+  async #callLeader(
+    nodeId: NodeId,
+    releases: readonly [Partition, SurplusRelease][],
+  ): Promise<void> {
     if (nodeId === -1) return;
-    for (const chunk of chunksOf(starts, entriesPerStepMax)) {
-      const request = chunk.map(([{ ref }, start]) => {
-        return { topicId: ref.topicId, partition: ref.partition, start };
-      });
+    for (const chunk of chunksOf(releases, entriesPerStepMax)) {
+      const request = chunk.map(([, release]) => release);
       const target = { nodeId, timeoutMs: internalTimeoutMs };
       const accepted = await this.#options.callPeer(releaseSurplus, request, target);
       if (isFailure(accepted)) return;

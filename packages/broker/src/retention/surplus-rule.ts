@@ -69,6 +69,11 @@ export function isFilling(disk: SurplusDisk<unknown>): boolean {
   return bytesAbove(disk, warningUsedFraction) > 0;
 }
 
+/** Returns whether the disk is too full to wait for a backup's uploads. */
+export function isUrgent(disk: SurplusDisk<unknown>): boolean {
+  return bytesAbove(disk, urgentFraction) > 0;
+}
+
 /** Adds up the sizes of segments. */
 export function sizeOf(segments: readonly ExpiredSegment[]): number {
   return segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);

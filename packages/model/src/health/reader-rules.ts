@@ -12,7 +12,7 @@ export function checkReaders({ unread }: FeatureFacts): Finding[] {
       advice:
         "Send these records again if they are needed. For a group, this finding ends when it " +
         "moves on, or when you reset or delete its offsets. For dead letters, it ends after " +
-        "seven days.",
+        "seven days, or when the leader changes.",
     }),
     ...finding("unread-records-expiring", expiring, {
       message: `Retention may soon delete records that have not been read: ${listed(expiring)}`,
