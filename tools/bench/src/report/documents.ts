@@ -1,7 +1,7 @@
 // `npm run gen` derives the published figures from the results files, so that they cannot disagree.
 // scripts/docs.test.ts fails if a document is out of date.
 
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { figureTable } from "@sordini/toolkit/markdown-table";
 import { catalog } from "../catalog.ts";
@@ -24,7 +24,7 @@ const acksOneFile = "tools/bench/results-acks-one.json";
  * if a document lacks its delimiters.
  */
 export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
-  const acksOne = existsSync(join(root, acksOneFile)) ? readPublishable(root, acksOneFile) : null;
+  const acksOne = readPublishable(root, acksOneFile);
   const read = (path: string) => readFileSync(join(root, path), "utf8");
   return documentsOf(readPublishable(root, resultsFile), read, acksOne);
 }
