@@ -118,7 +118,7 @@ describe("listeners", () => {
       expect(hostsOf(load({ ...sample, ...changed }))).toEqual(hosts);
     });
 
-    test("binds loopback for a local voter beside a local broker, without any advertisement", () => {
+    test("binds loopback for a local voter beside a local broker, if nothing is advertised", () => {
       const { KAFKA_ADVERTISED_LISTENERS: _, ...unadvertised } = sample;
       const KAFKA_LISTENERS = `PLAINTEXT://${local}:9092,CONTROLLER://:9093`;
       expect(hostsOf(load({ ...unadvertised, KAFKA_LISTENERS }))).toEqual([local, local, local]);
