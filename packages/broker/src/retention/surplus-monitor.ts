@@ -7,7 +7,7 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
-import { partitionOf, type PartitionRef, surplusAgeMs } from "@sordini/metadata";
+import { type Image, partitionOf, type PartitionRef, surplusAgeMs } from "@sordini/metadata";
 import type { ExpiredSegment } from "@sordini/storage";
 import * as v from "valibot";
 import type { DirectoryDescription } from "../api.ts";
@@ -85,6 +85,8 @@ export class SurplusMonitor {
   #accepted = new Map<Partition, Offset>();
   /** What each directory had free when this broker last requested a deletion for it. */
   readonly #requests = new Map<string, { readonly freeBytes: number; readonly atMs: Millis }>();
+  /** The results of `surplusAgeMs`, by leader and topic. */
+  readonly #ages = new WeakMap<Image, Map<string, Millis | null>>();
   #timer: Timer | undefined;
   #isStopped = false;
 
@@ -179,19 +181,22 @@ export class SurplusMonitor {
   }
 
   #surplusOf(partition: Partition, delayMs: Millis): readonly ExpiredSegment[] {
-    const { view, clock } = this.#options;
-    const leader = partitionOf(view.image, partition.ref)?.leader ?? -1;
-    const retentionMs = surplusAgeMs(
-      view.image,
-      partition.topicName,
-      leader === -1 ? view.nodeId : leader,
-    );
+    const retentionMs = this.#surplusAgeMsOf(partition);
     if (partition.log === null || retentionMs === null) return [];
     // A suspect clock may propose, because the leader goes by its own.
-    const nowMs = clock.wallMs() - surplusDelayOf(partition) - delayMs;
+    const nowMs = this.#options.clock.wallMs() - surplusDelayOf(partition) - delayMs;
     const { retentionFromMs } = partition.config;
     const limits = { retentionMs, retentionFromMs, retentionBytes: -1 };
     return partition.log.expiredSegments({ nowMs, limits });
+  }
+
+  #surplusAgeMsOf({ ref, topicName }: Partition): Millis | null {
+    const { image, nodeId } = this.#options.view;
+    const leader = partitionOf(image, ref)?.leader ?? -1;
+    const brokerId = leader === -1 ? nodeId : leader;
+    const ages = this.#ages.getOrInsertComputed(image, () => new Map());
+    const key = `${brokerId} ${topicName}`;
+    return ages.getOrInsertComputed(key, () => surplusAgeMs(image, topicName, brokerId));
   }
 
   /** The next round repeats a call that has failed, and meanwhile counts on other partitions. */
