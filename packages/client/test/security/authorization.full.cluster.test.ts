@@ -161,7 +161,8 @@ test("ifNotExists warns if it may not read the configs of an existing topic", as
   const admin = clientFor({ ...clientOptions, logger }).admin();
   const topic = { name, config: { "cleanup.policy": "compact" } };
   expect(await admin.createTopics([topic], { ifNotExists: true })).toEqual([]);
-  expect(logger.warn).toHaveBeenCalledWith({ topic: name }, expect.stringMatching(/not compared/));
+  const fields = { topic: name, isAboutResult: true };
+  expect(logger.warn).toHaveBeenCalledWith(fields, expect.stringMatching(/not compared/));
 });
 
 test("deleting a group's offsets in a hidden topic fails, and deletes nothing", async () => {

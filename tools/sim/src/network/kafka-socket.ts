@@ -11,7 +11,7 @@ import type { KafkaServer, Transport } from "@sordini/kafka-listener";
 import { plaintextIdentity } from "@sordini/security";
 import type { SaslConnection, ServerSession } from "@sordini/security/sasl";
 import type { Chance } from "@sordini/toolkit/chance";
-import { type Api, decodeResponse, encodeRequest } from "@sordini/wire";
+import { type Api, decodeRefusal, decodeResponse, encodeRequest } from "@sordini/wire";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { Connection } from "./connection.ts";
 import type { Network } from "./network.ts";
@@ -83,13 +83,16 @@ export class KafkaSocket {
     return this.#isOpen;
   }
 
-  /** Queues a request. Resolves to its response, or to null if the connection ends before that. */
+  /**
+   * Queues a request. Resolves to its response, or to null if the connection ends before that, or
+   * if the broker refuses the request as too large.
+   */
   request<A extends Api>(api: A, version: number, body: Request<A>): Promise<Response<A> | null> {
     assert(this.#isOpen, "a request is sent on an open connection");
     const correlationId = this.send(api, version, body);
     return new Promise((resolve) => {
       this.#awaiting.push((frame) => {
-        if (frame === null) return resolve(null);
+        if (frame === null || decodeRefusal(correlationId, frame) !== null) return resolve(null);
         const decoded = decodeResponse(api, version, frame);
         assert(decoded.correlationId === correlationId, "responses keep the order of requests");
         resolve(decoded.response);
