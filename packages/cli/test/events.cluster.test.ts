@@ -46,7 +46,11 @@ function events(...options: string[]) {
 test("the events of a controller-only node and of the brokers are merged", async () => {
   const admin = client.admin();
   await client.producer().send("orders", { value: "first" });
-  await using consumer = client.consumer({ group: "bill\u009b\u202eing", from: "earliest" });
+  await using consumer = client.consumer({
+    group: "bill\u009b\u202eing",
+    autoCommitMs: 1_000,
+    from: "earliest",
+  });
   await consumer.subscribe("orders")[Symbol.asyncIterator]().next();
   const rebalanced = async () => (await admin.listEvents({ types: ["group.rebalanced"] })).events;
   await expect.poll(rebalanced, { timeout: 30_000 }).not.toEqual([]);

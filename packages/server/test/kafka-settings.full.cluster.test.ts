@@ -64,7 +64,7 @@ test("the first of group.consumer.assignors is the default", async () => {
   await client.admin().createTopics([{ name: "assigned" }]);
   await using producer = client.producer();
   await producer.send("assigned", { value: "a" });
-  await using consumer = client.consumer({ group: "g", from: "earliest" });
+  await using consumer = client.consumer({ group: "g", autoCommitMs: 1_000, from: "earliest" });
   await consumer.subscribe("assigned")[Symbol.asyncIterator]().next();
   expect(await client.admin().describeGroups(["g"])).toMatchObject([{ assignor: "range" }]);
 });

@@ -148,7 +148,9 @@ async function read(context: Context, reading: Reading): Promise<void> {
   try {
     const search = { client, settings, selection, stopAtEnd, signal };
     const range = count === undefined ? whole : await findLast(whole, count, search);
-    await using consumer = client.consumer({ ...settings, group, from: range.from, stopAtEnd });
+    // The loop requests a batch only after it has written the previous one to stdout.
+    const member = hasGroup && { group, autoCommitMs: 1_000 };
+    await using consumer = client.consumer({ ...settings, ...member, from: range.from, stopAtEnd });
     const printing = { consumer, range, selection, output, countMax, hasGroup, signal };
     const isAtEnd = (await printRecords(context, printing)) < countMax && !signal.aborted;
     if (!stopAtEnd || !isAtEnd || isolation !== "read_committed") return;

@@ -12,7 +12,7 @@ import { SordiniError, TimeoutError } from "../errors.ts";
 import type { ActiveWork } from "../group/active-work.ts";
 import { groupLoop } from "../group/group-loop.ts";
 import { Membership, type MembershipOptions } from "../group/membership.ts";
-import { type GroupSettings, needsGroup } from "../group/settings.ts";
+import { type GroupSettings, needsAutoCommitMs, needsGroup } from "../group/settings.ts";
 import { fetchCommitted } from "../group/committed-offsets.ts";
 import { Subscription } from "../group/subscription.ts";
 import {
@@ -351,6 +351,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     const { signal, onProgress, onMarker } = options;
     if (group !== null) {
       const subscription = new Subscription(sources);
+      if (!group.allowsLoops) throw needsAutoCommitMs(group.group);
       return this.#join({ group, subscription, signal, onProgress, onMarker, isLoop: true });
     }
     if (!sources.every(isNamed)) throw needsGroup("a RegExp");

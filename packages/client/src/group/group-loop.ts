@@ -1,9 +1,7 @@
 import { FetchedBatch } from "../consumer/record.ts";
-import { invalid } from "../options/options.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import type { Work } from "./ownership.ts";
 import type { Membership } from "./membership.ts";
-import { isCalledByStream } from "./stream-readers.ts";
 
 interface Span extends Pick<Work, "offset" | "nextOffset"> {
   /** Whether the item counts as finished without being delivered. */
@@ -15,7 +13,6 @@ type SpanOf<Item> = (item: Item) => Span;
 /**
  * Wraps an iterator of records or batches for a group member's `for await` loop. An item counts as
  * finished when the next one is requested. The loop ends only after the member has left the group.
- * A stream requests items before its sink has written them, so it must not drive automatic commits.
  */
 export function groupLoop<Item extends TopicPartition>(
   membership: Membership,
@@ -23,7 +20,6 @@ export function groupLoop<Item extends TopicPartition>(
   spanOf: SpanOf<Item>,
 ): AsyncIterableIterator<Item> {
   const generator = deliver(membership, items, spanOf);
-  let isRefused = false;
   // The generator's own `return` would queue behind a `next` that is waiting for records.
   const end = async () => {
     await membership.leave();
@@ -31,22 +27,10 @@ export function groupLoop<Item extends TopicPartition>(
     membership.throwIfFailed();
     return result;
   };
-  const refuse = async (): Promise<never> => {
-    await end();
-    throw invalid(
-      "A consumer with automatic commits cannot be piped into a stream, because it would commit " +
-        "records that the sink has not written yet. Use consumer.runBatches(topic, ({ records }) " +
-        "=> write(records)), or await each write in a for await loop. If the sink commits the " +
-        "offsets itself, set autoCommitMs: false.",
-    );
-  };
   const loop: AsyncIterableIterator<Item> = {
-    next: () => (isRefused ? refuse() : generator.next()),
+    next: () => generator.next(),
     return: end,
-    [Symbol.asyncIterator]: function iterate() {
-      isRefused ||= membership.reliesOnAutoCommit && isCalledByStream(iterate);
-      return loop;
-    },
+    [Symbol.asyncIterator]: () => loop,
   };
   return loop;
 }

@@ -20,6 +20,8 @@ export interface GroupSettings extends GroupOptions {
   readonly [onStartsCommitted]?: () => void;
   readonly group: string;
   readonly autoCommitMs: number | false;
+  /** Whether the application has set `autoCommitMs` or `startAt`, one of which a loop requires. */
+  readonly allowsLoops: boolean;
   readonly maxProcessingMs: number;
 }
 
@@ -53,7 +55,24 @@ export function groupSettings(options: GroupOptions): GroupSettings | null {
     const message = `${name} must have 1 to ${groupTextLengthMax} characters, got ${length}`;
     throw new SordiniError(name === "group" ? "INVALID_GROUP_ID" : "INVALID_CONFIG", message);
   }
-  return { ...options, group, autoCommitMs, maxProcessingMs };
+  const allowsLoops = options.autoCommitMs !== undefined || options.startAt !== undefined;
+  return { ...options, group, autoCommitMs, allowsLoops, maxProcessingMs };
+}
+
+/** Code that reads ahead looks like any other loop, so the application must say which it has. */
+export function needsAutoCommitMs(group: string): SordiniError {
+  const options = `group: ${JSON.stringify(group)}, autoCommitMs`;
+  return invalid(
+    "A loop over a group's records requires autoCommitMs, because the consumer cannot tell when " +
+      "a record is finished. Choose one of these:\n" +
+      "- Pass a handler, whose records are finished when it returns:\n" +
+      "    await consumer.run(topic, (record) => save(record)), or consumer.runBatches\n" +
+      "- If the loop finishes each record before it requests the next:\n" +
+      `    client.consumer({ ${options}: ${autoCommitMsDefault} })\n` +
+      "- If it reads ahead, like a buffer, a stream or RxJS, commit what you have saved:\n" +
+      `    client.consumer({ ${options}: false })\n` +
+      "    await consumer.commit([{ topic, partition, offset: offset + 1 }])",
+  );
 }
 
 export function needsGroup(feature: string): SordiniError {

@@ -129,7 +129,7 @@ test("a group is described, and its offsets are reset and deleted", async () => 
   expect(lag?.partitions).toMatchObject([{ lag: 2 }]);
   expect(lag?.partitions[0]?.commitAgeMs === null).toBe(isKafka);
   {
-    await using consumer = client.consumer({ group });
+    await using consumer = client.consumer({ group, autoCommitMs: 1_000 });
     await consumer.subscribe(topic)[Symbol.asyncIterator]().next();
     const [described] = await admin.describeGroups([group]);
     expect(described).toMatchObject({

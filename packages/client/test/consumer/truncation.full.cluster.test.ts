@@ -21,7 +21,7 @@ async function readInGroups(client: Client) {
   await copier.run(topic, ({ value }, { tx }) => tx.send(copies, { value }), {
     transactionalId: "copier",
   });
-  await using reader = client.consumer({ ...options, group: "reader" });
+  await using reader = client.consumer({ ...options, group: "reader", autoCommitMs: 1_000 });
   return await valuesOf(reader.subscribe(topic));
 }
 

@@ -60,7 +60,7 @@ export const patterns = {
     client.consumer({ ...toEnd, group: id }).run(typed(name), () => {}, { signal }),
   ),
   subscribe: costly(async ({ client, name, id, signal }) => {
-    const consumer = client.consumer({ ...toEnd, group: id });
+    const consumer = client.consumer({ ...toEnd, group: id, autoCommitMs: 1_000 });
     for await (const { value } of consumer.subscribe(typed(name), { signal }))
       assert.equal(value, 1);
   }),

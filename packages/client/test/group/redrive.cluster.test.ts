@@ -39,7 +39,7 @@ async function failOnce(config: Record<string, string> = {}) {
   await client.producer().sendMany(topic, records);
   const open = (group?: string, options: ConsumerOptions = {}) =>
     client.consumer({
-      ...(group && { group: `${name}.${group}` }),
+      ...(group && { group: `${name}.${group}`, autoCommitMs: 1_000 }),
       from: "earliest",
       stopAtEnd: true,
       ...options,

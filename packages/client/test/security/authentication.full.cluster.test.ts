@@ -155,7 +155,7 @@ describe("a client that has worked", () => {
     const producer = client.producer({ deliveryTimeoutMs: 3_000 });
     await producer.send(topic, { value: "x" });
     const values: string[] = [];
-    for (const options of [{}, { group: topic }]) {
+    for (const options of [{}, { group: topic, autoCommitMs: 1_000 }]) {
       const consumer = client.consumer({ ...options, from: "earliest" });
       void failureOf(collect(consumer.subscribe(topic), values));
     }

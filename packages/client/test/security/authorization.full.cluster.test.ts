@@ -81,7 +81,7 @@ const operations = {
     for await (const _ of client.consumer(fromStart).subscribe(name)) onProgress();
   },
   member: async (client, name, onProgress) => {
-    const consumer = client.consumer({ ...fromStart, group: name });
+    const consumer = client.consumer({ ...fromStart, group: name, autoCommitMs: 1_000 });
     for await (const _ of consumer.subscribe(name)) onProgress();
   },
   run: (client, name, onProgress) =>

@@ -40,7 +40,13 @@ export async function createInput(client: ClientApi, count: number, partitions =
 
 /** Returns the values that a consumer can read now. */
 export async function read(client: ClientApi, topic: TextTopic, options: ConsumerOptions = {}) {
-  await using consumer = client.consumer({ from: "earliest", stopAtEnd: true, ...options });
+  const commits = options.group !== undefined && { autoCommitMs: 1_000 };
+  await using consumer = client.consumer({
+    from: "earliest",
+    stopAtEnd: true,
+    ...commits,
+    ...options,
+  });
   const values: (string | null)[] = [];
   for await (const { value } of consumer.subscribe(topic)) values.push(value);
   return values;

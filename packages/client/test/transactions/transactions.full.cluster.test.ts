@@ -71,7 +71,7 @@ describe.concurrent("a consumer", () => {
 
   test("reports the end of an empty partition, but not while it is paused", async () => {
     const topic = await createTopic(client);
-    await using consumer = client.consumer({ group: topic.name });
+    await using consumer = client.consumer({ group: topic.name, autoCommitMs: 1_000 });
     let latest: PartitionProgress | undefined;
     const onProgress = (progress: PartitionProgress) => (latest = progress);
     const next = consumer.batches(topic, { onProgress }).next();
@@ -136,7 +136,7 @@ describe.concurrent("a consumer", () => {
         break;
       }
     }
-    await using second = client.consumer({ group, ...toTheEnd });
+    await using second = client.consumer({ group, autoCommitMs: 1_000, ...toTheEnd });
     const next = second.subscribe(topic).next();
     await until(() => second.member !== undefined);
     await tx.commit();
@@ -147,7 +147,7 @@ describe.concurrent("a consumer", () => {
     const { topic } = await createInput(client, 1);
     await using producer = client.producer({ transactionalId: topic.name });
     await using tx = await producer.transaction();
-    await using consumer = client.consumer({ group: topic.name, ...toTheEnd });
+    await using consumer = client.consumer({ group: topic.name, autoCommitMs: 1_000, ...toTheEnd });
     await consumer.subscribe(topic).next();
     const offsets = [{ topic: topic.name, partition: 0, offset: 1 }];
     await expect(tx.sendOffsets(consumer, offsets)).rejects.toThrow("autoCommitMs: false");

@@ -172,7 +172,11 @@ describeConsole("single jobs and dead letters", { brokers: 1, secure: true }, (f
     await button(page, "Edit and resend").click();
     await page.getByRole("dialog").getByRole("button", { name: "Produce" }).click();
     await page.getByText("Stored at offset 2 of orders-0.").waitFor();
-    await using reader = fixture.client.consumer({ ...options, group: "ledger" });
+    await using reader = fixture.client.consumer({
+      ...options,
+      group: "ledger",
+      autoCommitMs: 1_000,
+    });
     const offsets = [];
     for await (const { value, headers, offset } of reader.subscribe(orders)) {
       expect([value, headers.size]).toEqual([mailTo("ada").value, 1]);

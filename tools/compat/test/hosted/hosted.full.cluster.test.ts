@@ -49,7 +49,12 @@ async function createTopic(client: Client, { partitions = 1, replicationFactor =
 }
 
 async function read(client: Client, name: string, group = name) {
-  await using consumer = client.consumer({ group, from: "earliest", stopAtEnd: true });
+  await using consumer = client.consumer({
+    group,
+    autoCommitMs: 1_000,
+    from: "earliest",
+    stopAtEnd: true,
+  });
   const values = [];
   for await (const { value } of consumer.subscribe({ name, value: string })) values.push(value);
   return values;
@@ -200,7 +205,7 @@ test("a renewal that MSK refuses for its new session name loses and repeats noth
   );
   const topic = await createTopic(client);
   const producer = client.producer();
-  const consumer = client.consumer({ group: topic.name, from: "earliest" });
+  const consumer = client.consumer({ group: topic.name, autoCommitMs: 1_000, from: "earliest" });
   const records = consumer.subscribe(topic)[Symbol.asyncIterator]();
   for (let count = 0; gateway.renewals.refused < 5; count++) {
     await producer.send(topic, { value: `${count}` });

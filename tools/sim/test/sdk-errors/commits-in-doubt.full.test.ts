@@ -103,7 +103,12 @@ test(
     await f.create(orders.name);
     await f.send(1);
     const client = new FaultyClient(f.small.cluster);
-    const consumer = client.sdk.consumer({ group: "billing", from: "earliest", stopAtEnd: true });
+    const consumer = client.sdk.consumer({
+      group: "billing",
+      autoCommitMs: 1_000,
+      from: "earliest",
+      stopAtEnd: true,
+    });
     const lag = lagOnce(/^OffsetCommit/);
     for await (const _ of consumer.subscribe(orders)) {
       client.errorFor = lag.errorFor;

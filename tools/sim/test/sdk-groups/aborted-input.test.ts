@@ -220,7 +220,11 @@ test(
     await fixture.create("copies");
     await fixture.send(3);
     const producer = fixture.sdk.producer({ transactionalId: "copier" });
-    const consumer = fixture.sdk.consumer({ group: "billing", stopAtEnd: true });
+    const consumer = fixture.sdk.consumer({
+      group: "billing",
+      autoCommitMs: 1_000,
+      stopAtEnd: true,
+    });
     for await (const { offset } of consumer.subscribe(orders)) {
       const tx = await producer.transaction();
       await tx.send("copies", { value: "copy" });

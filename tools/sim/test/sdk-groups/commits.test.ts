@@ -6,7 +6,7 @@ test(
   "a backward seek is committed even if an earlier commit is still pending",
   withCluster(1, async (fixture) => {
     await fixture.send(10);
-    const { consumer } = fixture.service();
+    const { consumer } = fixture.service({ autoCommitMs: 1_000 });
     let hasGoneBack = false;
     for await (const { offset } of consumer.subscribe(orders)) {
       if (hasGoneBack && offset === 2) break;
@@ -80,7 +80,7 @@ test(
   "commit metadata from invalid UTF-8 does not make the coordinator's log unreadable",
   withCluster(1, async (fixture) => {
     await fixture.send(1);
-    const { consumer } = fixture.service();
+    const { consumer } = fixture.service({ autoCommitMs: 1_000 });
     const metadata = Buffer.alloc(4_000, 0xff).toString();
     for await (const _ of consumer.subscribe(orders)) {
       await consumer.commit([{ ...ordersPartition(0), offset: 1, metadata }]);

@@ -49,7 +49,7 @@ describe.each(shapes)("a backlog of $name", (shape) => {
     withCluster(partitions, async (fixture) => {
       await fixture.create(urgent.name);
       await sendBacklog(fixture, shape);
-      const { consumer, process } = fixture.service({ fetchBytes });
+      const { consumer, process } = fixture.service({ autoCommitMs: 1_000, fetchBytes });
       const offsets = Array.from({ length: partitions }, (): number[] => []);
       let hasUrgent = false;
       const ended = read(consumer, async ({ topic, partition, offset }) => {

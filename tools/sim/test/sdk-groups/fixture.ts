@@ -82,7 +82,7 @@ export class GroupFixture {
 
   /** Starts a service whose loop takes `workMs` for each record. */
   reader(options: ServiceOptions = {}, workMs = 1): Service & { readonly ended: Promise<void> } {
-    const service = this.service(options);
+    const service = this.service({ autoCommitMs: 1_000, ...options });
     const read = async (): Promise<void> => {
       for await (const { value } of service.consumer.subscribe(orders)) {
         await service.process.sleep(workMs);

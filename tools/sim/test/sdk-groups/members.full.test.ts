@@ -127,7 +127,7 @@ describe("members", () => {
     "read a new topic that matches their pattern from its first record",
     withCluster(1, async (fixture) => {
       await fixture.send(3);
-      const member = fixture.service({ from: "latest" });
+      const member = fixture.service({ autoCommitMs: 1_000, from: "latest" });
       const next = member.consumer.subscribe(/^ORDER/i).next();
       await fixture.untilEachHas(1, member);
       member.process.pause();
@@ -142,7 +142,7 @@ describe("members", () => {
     "are assigned no internal topic by a pattern that matches every name",
     withCluster(1, async (fixture) => {
       await fixture.send(1);
-      const { consumer } = fixture.service();
+      const { consumer } = fixture.service({ autoCommitMs: 1_000 });
       await consumer.subscribe(/.*/).next();
       const topics = consumer.assignment.map(({ topic }) => topic);
       expect(topics).toContain(orders.name);
@@ -173,7 +173,9 @@ describe("a member's loop", () => {
     withCluster(1, async (fixture) => {
       await fixture.send(5);
       const read = async () => {
-        for await (const { offset } of fixture.service().consumer.subscribe(orders)) {
+        for await (const { offset } of fixture
+          .service({ autoCommitMs: 1_000 })
+          .consumer.subscribe(orders)) {
           if (offset === 3) throw new Error("no");
         }
       };
@@ -191,7 +193,7 @@ describe("a member's loop", () => {
       const ends: number[] = [];
       const read = async () => {
         for await (const batch of fixture
-          .service()
+          .service({ autoCommitMs: 1_000 })
           .consumer.batches(orders, { signal: stop.signal })) {
           stop.abort(new Error("enough"));
           ends.push(batch.nextOffset);
@@ -233,6 +235,7 @@ describe("a member's loop", () => {
     withCluster(1, async (fixture) => {
       await fixture.send(5);
       const { consumer } = fixture.service({
+        autoCommitMs: 1_000,
         onAssigned: (): unknown => consumer.seek({ ...ordersPartition(0), to: 3 }),
       });
       const records = consumer.subscribe(orders);
@@ -264,7 +267,7 @@ describe("a member's loop", () => {
       expect(() => fixture.sdk.consumer().subscribe(/a/)).toThrow(
         "a RegExp requires a consumer group",
       );
-      const { consumer } = fixture.service();
+      const { consumer } = fixture.service({ autoCommitMs: 1_000 });
       expect(() => consumer.subscribe(ordersPartition(0))).toThrow("cannot select partitions");
       expect(() => consumer.subscribe(new RegExp("a".repeat(10_000_000)))).toThrow("too long");
       const signal = new AbortController() as never;
@@ -296,7 +299,7 @@ test(
     await fixture.send(2);
     const first = fixture.reader();
     await fixture.until(() => fixture.seen.length === 2);
-    const next = fixture.service();
+    const next = fixture.service({ autoCommitMs: 1_000 });
     await next.consumer
       .run(orders, () => {}, { deadLetter: "none" })
       .catch(() => "it knows the leader now");

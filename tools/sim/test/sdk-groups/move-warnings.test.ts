@@ -23,8 +23,8 @@ test(
     await fixture.reader({ stopAtEnd: true }).ended;
     await fixture.send(4);
     await fixture.sdk.admin().deleteRecords([{ ...ordersPartition(0), beforeOffset: 5 }]);
-    const passed = read(fixture, { group: "billing", stopAtEnd: true });
-    const fresh = read(fixture, { group: "new", stopAtEnd: true });
+    const passed = read(fixture, { group: "billing", autoCommitMs: 1_000, stopAtEnd: true });
+    const fresh = read(fixture, { group: "new", autoCommitMs: 1_000, stopAtEnd: true });
     await Promise.all([passed.ended, fresh.ended]);
     expect(fresh.lines).toEqual([]);
     expect(passed.lines).toEqual([
@@ -46,16 +46,20 @@ test.each([true, false])("an offset beyond the log is logged, with stopAtEnd: %s
   })(),
 );
 
-test.each([{}, { group: "billing" }])("a recreated topic is reported, with %j", (options) =>
-  withCluster(1, async (fixture) => {
-    await fixture.send(2);
-    const { lines } = read(fixture, { from: "earliest", ...options });
-    await fixture.until(() => fixture.seen.length === 2);
-    await fixture.sdk.admin().deleteTopics([orders.name]);
-    await fixture.create(orders.name);
-    await fixture.until(() => lines.length > 0);
-    expect(lines).toEqual([expect.stringMatching(/recreated.*orders-0 at offset 0 instead of 2/)]);
-  })(),
+test.each([{}, { group: "billing", autoCommitMs: 1_000 }])(
+  "a recreated topic is reported, with %j",
+  (options) =>
+    withCluster(1, async (fixture) => {
+      await fixture.send(2);
+      const { lines } = read(fixture, { from: "earliest", ...options });
+      await fixture.until(() => fixture.seen.length === 2);
+      await fixture.sdk.admin().deleteTopics([orders.name]);
+      await fixture.create(orders.name);
+      await fixture.until(() => lines.length > 0);
+      expect(lines).toEqual([
+        expect.stringMatching(/recreated.*orders-0 at offset 0 instead of 2/),
+      ]);
+    })(),
 );
 
 test(
@@ -68,7 +72,11 @@ test(
     const { consumer } = fixture.service({ autoCommitMs: false, stopAtEnd: true });
     const commit = { ...ordersPartition(0), offset: 1, metadata };
     await consumer.run(orders, () => consumer.commit([commit]));
-    const { lines, ended } = read(fixture, { group: "billing", stopAtEnd: true });
+    const { lines, ended } = read(fixture, {
+      group: "billing",
+      autoCommitMs: 1_000,
+      stopAtEnd: true,
+    });
     await ended;
     expect(lines).toEqual([expect.stringMatching(/recreated.*orders-0 at offset 0 instead of 1/)]);
   }),

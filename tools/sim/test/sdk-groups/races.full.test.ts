@@ -69,7 +69,10 @@ describe("commit", () => {
     "in onAssigned does not count the loop's current record as finished",
     withCluster(2, async (fixture) => {
       const other = fixture.reader();
-      const member = fixture.service({ onAssigned: (): unknown => member.consumer.commit() });
+      const member = fixture.service({
+        autoCommitMs: 1_000,
+        onAssigned: (): unknown => member.consumer.commit(),
+      });
       const records = member.consumer.subscribe(orders);
       const next = records.next();
       await fixture.untilEachHas(1, member, other);
@@ -107,7 +110,7 @@ test(
   "a seek and a concurrent next() commit consistently, whatever their order",
   withCluster(1, async (fixture) => {
     await fixture.send(10);
-    const { consumer } = fixture.service();
+    const { consumer } = fixture.service({ autoCommitMs: 1_000 });
     const records = consumer.subscribe(orders);
     await records.next();
     for (let lead = -5; lead < 5; lead++) {
@@ -130,6 +133,7 @@ test(
     await fixture.send(10);
     const positions: unknown[] = [];
     const { consumer }: Service = fixture.service({
+      autoCommitMs: 1_000,
       onRevoked: () => positions.push(consumer.position(ordersPartition(0))),
     });
     const records = consumer.subscribe(orders);

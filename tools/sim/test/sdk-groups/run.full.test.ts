@@ -292,6 +292,7 @@ test.each(["an abort does not hide an error during the shutdown of a %s", "loop"
       const stop = new AbortController();
       const { signal } = stop;
       const { consumer } = fixture.service({
+        autoCommitMs: 1_000,
         onAssigned: () => stop.abort(),
         onRevoked: () => Promise.reject(new Error("not saved")),
       });
@@ -307,7 +308,7 @@ test(
   "a loop that is aborted before it starts does not block the consumer",
   withCluster(1, async (fixture) => {
     await fixture.send(1);
-    const { consumer } = fixture.service();
+    const { consumer } = fixture.service({ autoCommitMs: 1_000 });
     const stop = new AbortController();
     const unused = consumer.subscribe(orders, { signal: stop.signal });
     stop.abort(new Error("not needed"));

@@ -14,7 +14,12 @@ const codes = {
 /** Returns a member of the fixture's group, and a way to put an error into its next response. */
 function faultyMember(fixture: GroupFixture) {
   const client = new FaultyClient(fixture.small.cluster);
-  const consumer = client.sdk.consumer({ group: "billing", from: "earliest", stopAtEnd: true });
+  const consumer = client.sdk.consumer({
+    group: "billing",
+    autoCommitMs: 1_000,
+    from: "earliest",
+    stopAtEnd: true,
+  });
   const failOnce = (target: string, code: number): void => {
     client.errorFor = (field) => {
       if (field !== target) return 0;
@@ -70,7 +75,7 @@ test(
 test.each(["run", "loop"])("a %s repeats a record that it gave up with its partition", (kind) =>
   withCluster(1, async (fixture) => {
     await fixture.send(3);
-    const { consumer, process } = fixture.service({ stopAtEnd: true });
+    const { consumer, process } = fixture.service({ autoCommitMs: 1_000, stopAtEnd: true });
     const handle = async ({ offset }: { readonly offset: number }) => {
       if (fixture.seen.push(`${offset}`) !== 2) return;
       process.pause();

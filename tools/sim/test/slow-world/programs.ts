@@ -66,7 +66,7 @@ async function consume(
   const seen: number[] = [];
   const join = (): Promise<void> => {
     const { client, process } = world.newHost();
-    return loop(client.consumer(member), async ({ value }) => {
+    return loop(client.consumer({ ...member, autoCommitMs: 1_000 }), async ({ value }) => {
       seen.push(Number(value));
       await process.sleep(workMs);
     });

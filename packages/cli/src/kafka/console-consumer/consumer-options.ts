@@ -51,7 +51,7 @@ function groupOptionsOf(options: ConsumerFlags, properties: Properties) {
     throw new UsageError("Options group and partition cannot be specified together.");
   }
   const commits = properties.boolean("enable.auto.commit") ?? group !== undefined;
-  const commitIntervalMs = properties.number("auto.commit.interval.ms");
+  const commitIntervalMs = properties.number("auto.commit.interval.ms") ?? 1_000;
   return {
     group: group ?? `console-consumer-${randomInt(100_000)}`,
     autoCommitMs: commits ? commitIntervalMs : (false as const),
