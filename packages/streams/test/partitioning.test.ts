@@ -1,10 +1,7 @@
 import { crc32 } from "node:zlib";
 import { json, partitionOfKey, string } from "@sordini/client";
 import { expect, test } from "vitest";
-import type { SourceNode } from "../src/contracts/plan.ts";
 import { type SourceOptions, session, testDriver, topology, tumbling } from "../src/index.ts";
-import { KeyChecker } from "../src/task/key-checker.ts";
-import { planOf } from "../src/topology/plans.ts";
 import { collect } from "./runtime/support.ts";
 
 const text = (name: string) => ({ name, key: string, value: string }) as const;
@@ -37,11 +34,13 @@ const byLastByte: Options = {
   partitioner: ({ key, partitionCount }) => (key.at(-1) as number) % partitionCount,
 };
 const custom = keys.map((key) => ({ key, value: key, partition: Number(key.at(-1)) % 3 }));
+const declared: Options = { partitioner: "custom" };
+const many = Array.from({ length: 150 }, (_, index) => ({ key: `user${index}`, value: "" }));
 
 test.each([
   ["CRC-32", byCrc, {}],
   ["a custom partitioner", custom, byLastByte],
-  ["an unknown partitioner", custom, {}],
+  ["the producer itself", custom, declared],
 ])("a topic that %s has partitioned can be counted and queried", async (_, records, options) => {
   const driver = testDriver(counter(options), { partitions: 3 });
   await driver.sendMany(clicks, [...records, ...records]);
@@ -53,33 +52,83 @@ test.each([
   }
 });
 
-test.each([0, 1, 2])("a count refuses a key in a second partition (first: %i)", async (first) => {
-  const app = topology("app", ({ stream }) => {
-    stream(clicks).count("counts").changes().map(String).to(output);
-  });
-  for (const key of keys) {
-    const driver = testDriver(app, { partitions: 3, deadLetter: "failed" });
-    for (let index = first; index < first + 3; index++) {
-      await driver.send(clicks, { key, value: "", partition: index % 3 });
-    }
-    expect(driver.read(output)).toHaveLength(1);
-    const message = expect.stringMatching(/keyBy.*partitioner option/);
-    expect(driver.deadLetters).toMatchObject([{ message }, { message }]);
-  }
+test.each(misplaced)("a count refuses $key in a second partition", async (record) => {
+  const driver = testDriver(counter(), { partitions: 3, deadLetter: "failed" });
+  const others = [1, 2].map((step) => ({ ...record, partition: (record.partition + step) % 3 }));
+  for (const each of [record, ...others, record]) await driver.send(clicks, each);
+  expect(await driver.tables.counts.get(record.key)).toBe(2);
+  const message = expect.stringMatching(/repartition: true.*\{ partitioner: "custom" \}/);
+  expect(driver.deadLetters).toMatchObject([{ message }, { message }]);
 });
 
-test("a key may move once its state has been deleted", async () => {
-  const app = topology("app", ({ table }) => ({ users: table(users) }));
-  const driver = testDriver(app, { partitions: 2, deadLetter: "failed" });
-  const send = (value: string | null, partition: number) =>
-    driver.send(users, { key: "ada", value, partition });
-  for (const partition of [0, 1, 0]) {
-    await send("kept", partition);
-    await send("refused", 1 - partition);
-    expect(await driver.tables.users.get("ada")).toBe("kept");
-    await send(null, partition);
-  }
-  expect(driver.deadLetters).toHaveLength(3);
+test("producers that choose partitions need one line, which keeps the state", async () => {
+  const first = testDriver(counter(), { partitions: 3, deadLetter: "failed" });
+  await first.sendMany(clicks, [...many, ...misplaced]);
+  expect(first.deadLetters).toHaveLength(misplaced.length);
+  expect(first.deadLetters[0]?.message).toContain('table("clicks", { partitioner: "custom" })');
+
+  const next = await first.deploy(counter(declared));
+  await next.sendMany(clicks, [...many, ...misplaced]);
+  for (const { key } of many) expect(await next.tables.counts.get(key)).toBe(2);
+  for (const { key } of misplaced) expect(await next.tables.counts.get(key)).toBe(1);
+
+  const undone = await next.deploy(counter());
+  await undone.sendMany(clicks, misplaced);
+  expect(undone.deadLetters).toHaveLength(2 * misplaced.length);
+});
+
+test("the advice for a count works if its producers partition differently", async () => {
+  const first = testDriver(
+    topology("app", ({ stream }) => void stream(clicks).count("counts")),
+    { partitions: 3, deadLetter: "failed" },
+  );
+  await first.sendMany(clicks, byCrc);
+  const plain = keys.map((key) => ({ key, value: key }));
+  await first.sendMany(clicks, plain);
+  expect(first.deadLetters[0]?.message).toContain("call keyBy on each stream");
+  const next = await first.deploy(
+    topology("app", ({ stream }) => ({
+      counts: stream(clicks)
+        .keyBy("by-key", (_, key) => key as string)
+        .count("renamed"),
+    })),
+  );
+  for (const key of keys) expect(await next.tables.counts.get(key)).toBe(2);
+});
+
+test("each topic of a join must declare a custom partitioner", async () => {
+  const version = (left: Options, right: Options) =>
+    topology("app", ({ stream, table }) => {
+      stream(clicks, left).join(table(users, right), String).to(output);
+    });
+  expect(() => version({}, declared)).toThrow('"clicks" lacks { partitioner: "custom" }');
+  expect(() => version(byLastByte, declared)).toThrow("different partitioner options");
+  const first = testDriver(version({}, {}), { partitions: 3, deadLetter: "failed" });
+  await first.sendMany(users, custom);
+  expect(first.deadLetters[0]?.message).toContain(
+    'stream("clicks", { partitioner: "custom" }) and table("users", { partitioner: "custom" })',
+  );
+  const next = await first.deploy(version(declared, declared));
+  for (const topic of [users, clicks]) await next.sendMany(topic, custom);
+  expect(next.read(output)).toHaveLength(keys.length);
+});
+
+test("the partitioner option is a function or the declaration", () => {
+  expect(() => counter({ partitioner: "crc32" as never })).toThrow(
+    'must be a function or "custom", got "crc32"',
+  );
+});
+
+test("a table keeps its partitioner when its join is removed", async () => {
+  const joined = testDriver(joiner, { partitions: 3, deadLetter: "failed" });
+  const rows = many.map((row) => ({ ...row, partition: crc32(row.key) % 3 }));
+  await joined.sendMany(clicks, rows);
+  await joined.sendMany(users, rows);
+  const alone = await joined.deploy(topology("app", ({ table }) => ({ users: table(users) })));
+  await alone.sendMany(users, many);
+  const moved = rows.filter(({ key, partition }) => partition !== partitionOfKey(key, 3));
+  expect(alone.deadLetters).toHaveLength(moved.length);
+  expect(await collect(alone.tables.users.entries())).toHaveLength(many.length);
 });
 
 test.each([users, clicks])("the advice for a join works if $name is misplaced", async (topic) => {
@@ -113,59 +162,28 @@ test("a join needs the option for a custom partitioner, which is then verified",
 
 test("a join that is added later refuses stored rows with another partitioner", async () => {
   const alone = topology("app", ({ table }) => void table(users));
-  const joined = (options: Options & { name?: string }) =>
-    topology("app", ({ stream, table }) => {
-      stream(clicks).join(table(users, options), String, { version: "latest" }).to(output);
-    });
-  const start = async () => {
-    const driver = testDriver(alone, { partitions: 3 });
-    await driver.sendMany(users, custom);
-    return driver;
-  };
-  const refused = await (await start()).deploy(joined({}));
-  await expect(refused.send(clicks, { key: "k", value: "" })).rejects.toThrow(
-    "another partitioner",
+  const joined = topology("app", ({ stream, table }) => {
+    stream(clicks).join(table(users), String, { version: "latest" }).to(output);
+  });
+  const first = testDriver(alone, { partitions: 3 });
+  await first.sendMany(
+    users,
+    many.map((row) => ({ ...row, partition: crc32(row.key) % 3 })),
   );
-  const advised = await (await start()).deploy(joined({ ...byLastByte, name: "renamed" }));
-  await advised.sendMany(clicks, custom);
-  expect(advised.read(output)).toHaveLength(keys.length);
+  const next = await first.deploy(joined);
+  await expect(next.sendMany(clicks, many)).rejects.toMatchObject({ code: "WRONG_PARTITION" });
 });
 
-test.each([
-  ["the default partitioner", false],
-  ["another partitioner", true],
-])("a count refuses a later key that %s has placed first", async (_, isStrayFirst) => {
+test("a count refuses every key that its partitioner does not explain", async () => {
   const driver = testDriver(counter(), { partitions: 3, deadLetter: "failed" });
-  const many = Array.from({ length: 150 }, (_, index) => ({ key: `user${index}`, value: "" }));
-  const usual = misplaced.map(({ key, value }) => ({ key, value }));
-  const [first, second] = isStrayFirst ? [misplaced, usual] : [usual, misplaced];
-  for (const records of [many, first, second, first]) await driver.sendMany(clicks, records);
-  expect(driver.deadLetters).toHaveLength(misplaced.length);
-  for (const { key } of misplaced) expect(await driver.tables.counts.get(key)).toBe(2);
-});
-
-test("the pins of a custom partitioner are bounded, and a warning says when they run out", () => {
-  const reported = new Set<string>();
-  const checker = new KeyChecker({ onUnchecked: (topic) => reported.add(topic) });
-  const source = planOf(counter()).subtopologies[0]?.sources[0] as SourceNode;
-  const check = (index: number, partition = index % 3) => {
-    const key = `user${index}`;
-    const record = { topic: "clicks", rawKey: Buffer.from(key), partition } as never;
-    checker.checkPartition(source, { record, keyed: { key, keyBytes: null }, partitionCount: 3 });
-    checker.placements.onCommit();
-  };
-  for (let index = 0; index < 1_000; index++) check(index);
-  expect([...reported]).toEqual([]);
-  for (let index = 1_000; index < 10_000; index++) check(index);
-  expect([...reported]).toEqual(["clicks"]);
-  expect(checker.conventions.pending).toHaveLength(4_096);
-});
-
-test("a count does not enforce the partitioner of its first keys", async () => {
-  const driver = testDriver(counter(), { partitions: 3 });
-  const many = Array.from({ length: 150 }, (_, index) => ({ key: `user${index}`, value: "" }));
-  await driver.sendMany(clicks, [...many, ...custom]);
-  expect(await collect(driver.tables.counts.entries())).toHaveLength(150 + keys.length);
+  await driver.sendMany(clicks, many);
+  const later = Array.from({ length: 5_000 }, (_, index) => {
+    const key = `later${index}`;
+    return { key, value: "", partition: (partitionOfKey(key, 3) + 1) % 3 };
+  });
+  await driver.sendMany(clicks, later);
+  expect(driver.deadLetters).toHaveLength(later.length);
+  expect(await collect(driver.tables.counts.entries())).toHaveLength(many.length);
 });
 
 test("topics that meet cannot have two partitioners", () => {
@@ -174,7 +192,7 @@ test("topics that meet cannot have two partitioners", () => {
     topology("app", ({ stream, table }) => {
       stream(clicks, other).join(table(users, byLastByte), String);
     }),
-  ).toThrow("the same function");
+  ).toThrow("different partitioner options");
   expect(() =>
     topology("app", ({ stream, table }) => {
       stream(clicks).keyBy("k", String).join(table(users, other), String);
@@ -196,8 +214,7 @@ test("topics that share only a sink may have different partitioners", async () =
 test("a stray first record affects only its own key", async () => {
   const driver = testDriver(joiner, { partitions: 3, deadLetter: "failed" });
   const [stray] = misplaced as [(typeof byCrc)[0]];
-  const many = Array.from({ length: 200 }, (_, index) => `user${index}`);
-  const records = many.map((key) => ({ key, value: key, partition: crc32(key) % 3 }));
+  const records = many.map(({ key }) => ({ key, value: key, partition: crc32(key) % 3 }));
   await driver.send(users, { key: stray.key, value: "stray" });
   await driver.sendMany(users, records);
   await driver.sendMany(clicks, records);
@@ -238,9 +255,8 @@ test("a stray first key does not decide the order of properties", async () => {
 });
 
 test("a query refuses a key whose state is split", async () => {
-  let partition = 0;
-  const driver = testDriver(counter({ partitioner: () => partition }), { partitions: 3 });
-  for (partition of [0, 2]) await driver.send(clicks, { key: "k", value: "", partition });
+  const driver = testDriver(counter(declared), { partitions: 3 });
+  for (const partition of [0, 2]) await driver.send(clicks, { key: "k", value: "", partition });
   const { counts, windows } = driver.tables;
   const error = { code: "WRONG_PARTITION" };
   await expect(counts.get("k")).rejects.toMatchObject(error);
@@ -274,7 +290,9 @@ test("a topic that meets a keyBy needs murmur2", async () => {
       .join(table(users), (_click, user) => user);
   });
   const sent = testDriver(app, { partitions: 3 }).sendMany(users, misplaced);
-  await expect(sent).rejects.toMatchObject({ code: "WRONG_PARTITION" });
+  // Such a join refuses the declaration, so the error must not advise it.
+  const message = expect.not.stringContaining('"custom"');
+  await expect(sent).rejects.toMatchObject({ code: "WRONG_PARTITION", message });
 });
 
 test("a record that does not reach the state may be in any partition", async () => {

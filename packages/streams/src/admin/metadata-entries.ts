@@ -52,8 +52,6 @@ export interface AppMetadata {
   readonly started: ReadonlySet<string>;
   /** The pins in log order, including those that contradict an earlier one and are ignored. */
   readonly keyPins: readonly KeyPin[];
-  /** The offset after the last record that was replayed. */
-  readonly nextOffset: number;
 }
 
 const formatVersion = 2;
@@ -65,6 +63,7 @@ const pinSchema = v.object({
   key: integer,
   value: integer,
   rules,
+  topicSubject: v.optional(integer),
   overridesRule: v.optional(v.boolean()),
   isCorrection: v.optional(v.boolean()),
 });
@@ -121,7 +120,6 @@ export function initialMetadata({ app, secret }: Pick<AppMetadata, "app" | "secr
     sourceStarts: [],
     started: new Set(),
     keyPins: [],
-    nextOffset: 1,
   };
 }
 

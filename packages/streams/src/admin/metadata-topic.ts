@@ -122,23 +122,18 @@ async function replay(
 ): Promise<AppMetadata | "empty" | "foreign"> {
   await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
   let metadata: AppMetadata | undefined;
-  let nextOffset = 0;
   const source = { topic: metadataTopicOf(app), partition: 0 };
-  for await (const { offset, value, timestampMs } of consumer.subscribe(source, { signal })) {
-    nextOffset = offset + 1;
+  for await (const { value } of consumer.subscribe(source, { signal })) {
     const entry = value === null ? null : decodeEntry(app, utf8.decode(value));
     if (metadata === undefined) {
       if (entry?.kind !== "header") return "foreign";
       metadata = initialMetadata(entry);
-    } else if (entry?.kind === "keys") {
-      const pins = entry.pins.map((pin) => ({ ...pin, recordedAtMs: timestampMs }));
-      metadata = applyEntry(metadata, { ...entry, pins });
     } else if (entry !== null) {
       // A record that was produced to the topic by mistake cannot be removed, so it is skipped.
       metadata = applyEntry(metadata, entry);
     }
   }
-  return metadata === undefined ? "empty" : { ...metadata, nextOffset };
+  return metadata ?? "empty";
 }
 
 function foreignTopicError(app: string): StreamsError {

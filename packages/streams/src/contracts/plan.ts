@@ -122,7 +122,7 @@ export interface SourceNode extends NodeBase {
   /** Whether event times come from the `time` option instead of the timestamps. */
   readonly hasTimeFunction?: boolean;
   /** The `partitioner` option of the source. */
-  readonly partitioner?: SourcePartitioner;
+  readonly partitioner?: SourcePartitioner | "custom";
   /** For a repartition topic, the format of its records, like the `layout` of a store. */
   readonly layout?: string;
   /** The `maxFutureMs` option of the source. */
@@ -143,9 +143,7 @@ export interface KeyGroup {
   /** Those of the topics that are read as tables, without a repartition. */
   readonly tables: readonly string[];
   /** The `partitioner` option of any of the sources. */
-  readonly partitioner: SourcePartitioner | undefined;
-  /** The stores in which the keys meet. */
-  readonly stores: readonly StoreDefinition[];
+  readonly partitioner: SourcePartitioner | "custom" | undefined;
 }
 
 export interface OperatorNode extends NodeBase {

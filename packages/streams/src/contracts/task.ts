@@ -181,7 +181,6 @@ export interface KeyCheck {
 /** A record that has reached an operator with state. */
 export interface PlacedKey {
   readonly record: InputRecord;
-  readonly keyed: Keyed;
   readonly partitionCount: number;
 }
 
@@ -198,12 +197,15 @@ export interface KeyPin {
   readonly value: number;
   /** The rules that yield the value, such as the names of partitioners. There is at least one. */
   readonly rules: readonly string[];
+  /**
+   * In a join, the subject of the record's topic alone. The pin applies to that too, so that the
+   * topic keeps its partitioner if a later version changes or removes the join.
+   */
+  readonly topicSubject?: number | undefined;
   /** Set if the pin applies even after a rule has been chosen, whether or not it matches that. */
   readonly overridesRule?: boolean | undefined;
-  /** Set if the pin replaces an earlier one, whose record was never committed. */
+  /** Set if the pin replaces an earlier one. Only releases up to 1.0.0-rc.5 wrote it. */
   readonly isCorrection?: boolean | undefined;
-  /** The timestamp of the metadata record from which the pin was read. */
-  readonly recordedAtMs?: number | undefined;
 }
 
 export interface WriteLimits {

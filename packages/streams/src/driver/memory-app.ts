@@ -10,7 +10,6 @@ import type { PositionedCheckpoint } from "../task/replay/replaying-task.ts";
 import { type RecordFailedError, StreamsError } from "../errors.ts";
 import { deadLetterRecordOf } from "../task/dead-letters.ts";
 import { KeyChecker } from "../task/key-checker.ts";
-import { recordKeyOf, type Suspect } from "../task/key-placements.ts";
 import { recordFailed } from "../task/record-failed.ts";
 import { addCounts, noCounts } from "../task/results.ts";
 import { copyOf } from "../task/stored-records.ts";
@@ -52,7 +51,7 @@ export class MemoryApp implements StateAccess {
   readonly #name: string;
   readonly #state: MemoryState;
   #limits!: WriteLimits;
-  readonly #keyCheck = new KeyChecker({ hasStateElsewhere: (key) => this.#hasStateElsewhere(key) });
+  readonly #keyCheck = new KeyChecker();
   readonly #tasks: MemoryTask[] = [];
   /** The tasks that hold each store, by partition. */
   readonly #tasksByStore = new Map<string, readonly MemoryTask[]>();
@@ -217,18 +216,6 @@ export class MemoryApp implements StateAccess {
       inputs.every((topic) => {
         const commits = this.#snapshot.commitsOf(app, topic);
         return this.#snapshot.endsOf(topic).every((end, i) => (commits[i]?.offset ?? 0) >= end);
-      }),
-    );
-  }
-
-  #hasStateElsewhere({ stores, partition, encodedKey }: Suspect): boolean {
-    return stores.some((store) =>
-      this.#tasksByStore.get(store.name)?.some((_, other) => {
-        if (other === partition) return false;
-        const changes = this.#state.changelogOf(store.changelogTopic, other);
-        return [...new Map(changes.flatMap((each) => [...each]))].some(
-          ([key, value]) => value !== null && recordKeyOf(store, key) === encodedKey,
-        );
       }),
     );
   }

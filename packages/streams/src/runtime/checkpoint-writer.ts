@@ -46,7 +46,6 @@ interface Write extends RefusedRecord {
   readonly record: CheckedRecord;
   readonly isDeadLetter?: true;
   readonly onStored?: ((end: ChangelogEnd) => void) | undefined;
-  readonly onFailed?: (() => void) | undefined;
 }
 
 /** Adds the records of checkpoints to one transaction, without a promise for each record. */
@@ -62,8 +61,6 @@ export class CheckpointWriter {
   pendingLateRecords = 0;
   /** Whether the brokers have acknowledged a commit copy, and thus accept writes. */
   isStatusStored = false;
-  /** Each resolves once the records of one changelog partition are stored, or have failed. */
-  readonly changelogWrites: Promise<void>[] = [];
   /** For each late record that was left out, the reason. */
   readonly lateErrors: unknown[] = [];
   readonly #context: Pick<InstanceContext, "app" | "timers">;
@@ -101,13 +98,8 @@ export class CheckpointWriter {
     for (const store of subtopology.stores) {
       const changes = checkpoint.changes.get(store.name);
       if (changes === undefined || changes.size === 0) continue;
-      const { promise, resolve } = Promise.withResolvers<void>();
-      this.changelogWrites.push(promise);
-      const onStored = (end: ChangelogEnd) => {
-        changelogEnds.set(store.name, end);
-        resolve();
-      };
-      yield* changelogWrites(changes, { store, partition, last: { onStored, onFailed: resolve } });
+      const onStored = (end: ChangelogEnd) => void changelogEnds.set(store.name, end);
+      yield* changelogWrites(changes, { store, partition, onStored });
     }
     for (const { sink, record, origin } of checkpoint.outputs) {
       if (!sink.isDiscarded) yield { topic: sink.topic, record, origin, partition };
@@ -149,7 +141,6 @@ export class CheckpointWriter {
     return (error, { offset }, leaderEpoch) => {
       if (error === null) return write.onStored?.({ nextOffset: offset + 1, leaderEpoch });
       this.refused ??= { ...write, task: source.task };
-      write.onFailed?.();
     };
   }
 }
@@ -157,19 +148,19 @@ export class CheckpointWriter {
 interface Changelog {
   readonly store: StoreDefinition;
   readonly partition: number;
-  /** The callbacks of the last record. */
-  readonly last: Pick<Write, "onStored" | "onFailed">;
+  /** Called for the last record. */
+  readonly onStored: Write["onStored"];
 }
 
 function* changelogWrites(
   changes: StoreChanges,
-  { store, partition, last }: Changelog,
+  { store, partition, onStored }: Changelog,
 ): Generator<Write> {
   let remaining = changes.size;
   for (const [key, value] of changes) {
     const origin: OriginId = { kind: "entry", store: store.name, key };
     const record = { key, value, partition };
     const write = { topic: store.changelogTopic, record, origin, partition };
-    yield --remaining === 0 ? { ...write, ...last } : write;
+    yield --remaining === 0 ? { ...write, onStored } : write;
   }
 }

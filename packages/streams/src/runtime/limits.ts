@@ -46,10 +46,6 @@ export const trimIntervalMs = 30_000;
 export const repartitionHistoryMsMax = 7 * 24 * 3_600_000;
 /** The shortest time between two warnings about late records. */
 export const lateWarningIntervalMs = 60_000;
-/** How long a new pin binds a key whose state the changelogs have not shown yet. */
-export const keyClaimMs = 10 * 60_000;
-/** The longest time by which a search for keys delays a rebalance or the end of an instance. */
-export const keySearchWaitMs = 5_000;
 /** How long a commit waits for the app's own late topic to be created, or to have a leader. */
 export const lateTopicWaitMs = 5_000;
 /** How long that topic is left out of the transactions after it has failed. */

@@ -78,7 +78,6 @@ export class TaskManager {
   /** Tasks that start in the same tick share their first commit. */
   readonly #flushTogether = oncePerTick(() => this.#options.committer.flush());
   #isDraining = false;
-  #revocations = 0;
   /** The number of partitions that running tasks read. */
   inputCount = 0;
 
@@ -100,11 +99,6 @@ export class TaskManager {
       const topics = subtopology.sources.map(({ topicName }) => topicName);
       return state === "incomplete" ? [] : [{ topics, partition, state }];
     });
-  }
-
-  /** Whether a rebalance or the end of the instance is waiting for a commit. */
-  get isRevoking(): boolean {
-    return this.#isDraining || this.#revocations > 0;
   }
 
   get running(): ActiveTask[] {
@@ -138,9 +132,7 @@ export class TaskManager {
   async onRevoked(partitions: readonly TopicPartition[]): Promise<void> {
     const tasks = partitions.flatMap((partition) => this.find(partition) ?? []);
     for (const task of tasks) task.revoke();
-    this.#revocations++;
     if (tasks.length > 0) await this.#options.committer.flush();
-    this.#revocations--;
     this.onLost(partitions);
   }
 

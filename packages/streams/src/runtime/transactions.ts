@@ -100,7 +100,6 @@ export class Transactions {
     const { limits } = this.#options.limitWatcher;
     // Finding the refused record costs a callback for each record, so only a retry does it.
     let tracesRecords = false;
-    agreement.onTaken(checkpoints);
     for (let attempt = 1; ; attempt++) {
       const pending = checkpoints.filter(({ task }) => task.isOwned);
       if (pending.length === 0 || signal.aborted) return [];
@@ -112,7 +111,7 @@ export class Transactions {
         tracesRecords,
       });
       try {
-        await agreement.confirm(pending);
+        await agreement.confirm();
         const partitionCounts = await this.#countSourcePartitions(pending);
         const committed = await this.#attempt(pending, writer, partitionCounts);
         if (committed !== null) return committed;
@@ -205,7 +204,7 @@ export class Transactions {
     writer: CheckpointWriter,
     partitionCounts: PartitionCounts,
   ): Promise<CommittedCheckpoint[] | null> {
-    const { consumer, copies, address, lateTopic, onLateErrors, agreement } = this.#options;
+    const { consumer, copies, address, lateTopic, onLateErrors } = this.#options;
     const hasLate = ({ checkpoint }: PendingCheckpoint) => checkpoint.lateRecords.length > 0;
     if (pending.some(hasLate)) await lateTopic.open();
     const isOwned = (): boolean => pending.every(({ task }) => task.isOwned);
@@ -229,10 +228,8 @@ export class Transactions {
       const changelogEnds = await writer.write(tx, { ...each, partitionCounts });
       committed.push({ ...each, changelogEnds });
     }
-    await agreement.confirmWrites(pending, writer.changelogWrites);
     if (!isOwned()) return null;
     await this.#commitUntilKnown(tx);
-    agreement.onCommitted(pending);
     if (writer.hasLateRecords) lateTopic.onWritten();
     onLateErrors(writer.lateErrors);
     return committed;

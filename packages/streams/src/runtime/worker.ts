@@ -280,7 +280,6 @@ export class Worker {
       client: this.#options.client,
       hasState,
       onConflict: () => this.tasks.restart((task) => task.subtopology.stores.length > 0),
-      isRevoking: () => this.tasks.isRevoking,
     });
   }
 

@@ -90,13 +90,13 @@ function partitionCheckOf(
   if (keyCheck === undefined || partitionCount === 1 || sources.length === 0) return null;
   const byTopic = new Map(sources.map((source) => [source.topicName, source]));
   let verified: InputRecord | null = null;
-  return (keyed) => {
+  return () => {
     const { origin } = executor.job;
     if (origin.kind !== "record" || origin.record === verified) return;
     const source = byTopic.get(origin.record.topic);
     if (source?.keyGroup === undefined) return;
     try {
-      keyCheck.checkPartition(source, { record: origin.record, keyed, partitionCount });
+      keyCheck.checkPartition(source, { record: origin.record, partitionCount });
     } catch (error) {
       executor.fail(source, error);
     }

@@ -7,24 +7,24 @@ import { bufferOf, copied, haveSameBytes, serializeKey } from "../operators/code
 import { isPlainObject } from "../operators/property-order.ts";
 import { hashOf } from "./hashes.ts";
 import { KeyConventions } from "./key-conventions.ts";
-import { KeyPlacements, type PlacementOptions } from "./key-placements.ts";
 import { partitionerNames, partitioners, unknownPartitioner } from "./partitioners.ts";
 
 /** Bounds the metadata of an app whose keys are maps, with ever new property names. */
 const conventionsMax = 256;
 
+type Scope = Pick<KeyPin, "subject" | "topicSubject">;
+
 /** Verifies that equal keys meet in the state. All tasks of an instance share this object. */
 export class KeyChecker implements KeyCheck {
   readonly conventions = new KeyConventions();
-  readonly placements: KeyPlacements;
   readonly onKeylessRow: KeyCheck["onKeylessRow"];
-  readonly #subjects = new Map<KeyGroup, number>();
+  /** The hashes of groups, and of single topics. */
+  readonly #hashes = new Map<KeyGroup | string, number>();
   /** The subjects that have passed `#checkStoredKeys`. */
   readonly #joined = new Set<number>();
 
-  constructor(options: PlacementOptions & Pick<KeyCheck, "onKeylessRow">) {
-    this.onKeylessRow = options.onKeylessRow;
-    this.placements = new KeyPlacements(this.conventions, options);
+  constructor(onKeylessRow?: KeyCheck["onKeylessRow"]) {
+    this.onKeylessRow = onKeylessRow;
   }
 
   /**
@@ -32,11 +32,9 @@ export class KeyChecker implements KeyCheck {
    * this instance may have accepted. Its uncommitted work must then be discarded.
    */
   adopt(recorded: readonly KeyPin[]): boolean {
-    const isCompatible = this.conventions.adopt(recorded) && this.placements.isConsistent;
-    if (isCompatible) return true;
-    this.placements.discard({ keepsStrays: this.conventions.pending.length > 0 });
-    // A finding may rest on a pin that has just been dropped, and that no other instance knows.
-    this.placements.forgetFindings();
+    if (this.conventions.adopt(recorded)) return true;
+    // The pins that `#checkStoredKeys` has proposed may have been dropped.
+    this.#joined.clear();
     return false;
   }
 
@@ -44,35 +42,22 @@ export class KeyChecker implements KeyCheck {
     const group = source.keyGroup as KeyGroup;
     const { record, partitionCount } = placed;
     const { rawKey: key, partition } = record;
-    if (key === null) return;
+    if (key === null || group.partitioner === "custom") return;
     if (group.partitioner !== undefined) {
       const expected = group.partitioner({ topic: group.topics[0] as string, key, partitionCount });
       if (expected === partition) return;
       throw wrongPartition(group, record, `the partitioner option chooses partition ${expected}`);
     }
-    if (partitionCount === 1) return;
-    if (group.topics.length === 1) {
-      // These pins have their own subject, because they do not bind the topic to a partitioner.
-      if (this.placements.accepts(this.#subjectOf(group) + partitionCount, source, placed)) return;
-      throw wrongPartition(group, record, "its key has state in another partition");
-    }
-    const explains = (name: string) => partitioners[name]?.(key, partitionCount) === partition;
     // The keys that were pinned before a topic gained partitions no longer apply.
-    const subject = this.#subjectOf(group) - partitionCount;
-    if (!this.#joined.has(subject))
-      this.#checkStoredKeys(group, record, { subject, partitionCount });
-    const rule = group.hasRepartition ? "murmur2" : this.conventions.ruleOf(subject);
-    if (rule !== null) {
-      if (explains(rule)) return;
-      throw wrongPartition(group, record, `the other keys are partitioned by ${rule}`);
+    const topicSubject = this.#hashOf(record.topic) + partitionCount;
+    if (group.topics.length === 1) return this.#checkRule(group, placed, { subject: topicSubject });
+
+    const subject = this.#hashOf(group) - partitionCount;
+    if (!this.#joined.has(subject)) this.#checkStoredKeys(group, placed, subject);
+    if (group.hasRepartition && !explains("murmur2", placed)) {
+      throw wrongPartition(group, record, "the other keys are partitioned by murmur2");
     }
-    const rules = partitionerNames.filter(explains);
-    if (rules.length === partitionerNames.length) return;
-    if (rules.length === 0) {
-      throw wrongPartition(group, record, "no default partitioner chooses that partition");
-    }
-    if (this.conventions.propose({ subject, key: hashOf(key), value: partition, rules })) return;
-    throw wrongPartition(group, record, "earlier records place its key in another partition");
+    this.#checkRule(group, placed, { subject, topicSubject });
   }
 
   checkPropertyOrder({ keyGroup, keys }: SourceNode, { key, keyBytes }: Keyed): void {
@@ -80,7 +65,7 @@ export class KeyChecker implements KeyCheck {
     if (serde === null || keyGroup === undefined || keyBytes === null) return;
     if (typeof key !== "object") return;
     const sorted = reordered(key, (names) => names.sort());
-    const subject = hashOf(`${this.#subjectOf(keyGroup)} ${shapeOf(sorted)}`);
+    const subject = hashOf(`${this.#hashOf(keyGroup)} ${shapeOf(sorted)}`);
     const value = hashOf(shapeOf(key));
     if (this.conventions.ruleOf(subject) === String(value)) return;
     if (!this.conventions.has(subject) && this.conventions.size >= conventionsMax) return;
@@ -97,15 +82,39 @@ export class KeyChecker implements KeyCheck {
     );
   }
 
-  /** A new join must also fit the rows that a table stored while its topic was read alone. */
-  #checkStoredKeys(
-    group: KeyGroup,
-    record: InputRecord,
-    { subject, partitionCount }: { readonly subject: number; readonly partitionCount: number },
-  ): void {
+  /** Throws unless the chosen partitioner, or a pin from before its choice, allows the key. */
+  #checkRule(group: KeyGroup, placed: PlacedKey, scope: Scope): void {
+    const { conventions } = this;
+    const { subject, topicSubject = subject } = scope;
+    const rule = conventions.ruleOf(subject);
+    if (rule !== null && rule === conventions.ruleOf(topicSubject) && explains(rule, placed))
+      return;
+    const { record } = placed;
+    const key = hashOf(record.rawKey as Uint8Array);
+    const rules = partitionerNames.filter((name) => explains(name, placed));
+    const pin = { ...scope, key, value: record.partition, rules };
+    if (rules.length > 0 && conventions.propose(pin)) return;
+    const reason =
+      this.#reasonAgainst(pin, subject) ??
+      this.#reasonAgainst(pin, topicSubject) ??
+      "no default partitioner chooses that partition";
+    throw wrongPartition(group, record, reason);
+  }
+
+  #reasonAgainst({ key, value, rules }: KeyPin, subject: number): string | null {
+    const pinned = this.conventions.pinsOf(subject).get(key)?.value ?? value;
+    if (pinned !== value) return `earlier records place its key in partition ${pinned}`;
+    const rule = this.conventions.usualRuleOf(subject);
+    if (rule === null || rules.includes(rule)) return null;
+    if (rule === unknownPartitioner) return "no default partitioner has placed the other keys";
+    return `the other keys are partitioned by ${rule}`;
+  }
+
+  /** A new join must also fit the rows that a table stored before its topic was part of it. */
+  #checkStoredKeys(group: KeyGroup, { record, partitionCount }: PlacedKey, subject: number): void {
     for (const topic of group.topics) {
       for (const pin of this.conventions.pinsOf(hashOf(topic) + partitionCount).values()) {
-        // A few later strays must not make the join refuse every record.
+        // A few misplaced keys must not make the join refuse every record.
         if (pin.overridesRule) continue;
         const fits = group.hasRepartition
           ? pin.rules.includes("murmur2")
@@ -117,13 +126,18 @@ export class KeyChecker implements KeyCheck {
     this.#joined.add(subject);
   }
 
-  #subjectOf(group: KeyGroup): number {
-    const known = this.#subjects.get(group);
+  #hashOf(subject: KeyGroup | string): number {
+    const known = this.#hashes.get(subject);
     if (known !== undefined) return known;
-    const subject = hashOf(group.topics.join());
-    this.#subjects.set(group, subject);
-    return subject;
+    const hash = hashOf(typeof subject === "string" ? subject : subject.topics.join());
+    this.#hashes.set(subject, hash);
+    return hash;
   }
+}
+
+function explains(partitioner: string, { record, partitionCount }: PlacedKey): boolean {
+  const key = record.rawKey as Uint8Array;
+  return partitioners[partitioner]?.(key, partitionCount) === record.partition;
 }
 
 function wrongPartition(group: KeyGroup, record: InputRecord, reason: string): StreamsError {
@@ -139,10 +153,21 @@ function wrongPartition(group: KeyGroup, record: InputRecord, reason: string): S
     `The record at offset ${offset} of ${topic}-${partition} could miss the other records with ` +
       `its key in ${listed(topics)}, because ${reason}. If producers partition differently ` +
       "(librdkafka uses CRC-32, whereas Java, the SDK and keyBy use murmur2), or a partition " +
-      `count has changed, ${fixes.join(", and ")}, in one deployment. If all producers use ` +
-      "one custom partitioner, pass it as the partitioner option of the source. In both cases, " +
-      "give the stores new names. If the app has already committed input, it may also need new " +
-      "sink topics or a reset, which plan() tells you.",
+      `count has changed, ${fixes.join(", and ")}, in one deployment, and give the stores new ` +
+      "names. If the app has already committed input, it may also need new sink topics or a " +
+      `reset, which plan() tells you.${declarationAdvice(group)}`,
+  );
+}
+
+/** The declaration cannot replace a function without new stores, and does not fit a `keyBy`. */
+function declarationAdvice({ topics, tables, hasRepartition, partitioner }: KeyGroup): string {
+  if (hasRepartition || partitioner !== undefined) return "";
+  const calls = topics.map(
+    (name) => `${tables.includes(name) ? "table" : "stream"}("${name}", { partitioner: "custom" })`,
+  );
+  return (
+    " If the producers instead choose partitions themselves, and all choose the same one for a " +
+    `key, write ${calls.join(" and ")}, which keeps the state.`
   );
 }
 

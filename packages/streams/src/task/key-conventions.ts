@@ -10,8 +10,6 @@ import type { KeyPin } from "../contracts/task.ts";
 const leadMin = 16;
 /** With this many keys, the best rule is chosen whatever its lead is. */
 const votesMax = 128;
-/** Bounds the pins of a subject, including those that override its rule. */
-export const pinsMax = 4_096;
 
 /** The conventions of an app, which follow from the pins of its instances in their order. */
 export class KeyConventions {
@@ -30,7 +28,7 @@ export class KeyConventions {
   /** Returns the rule that applies to all keys of a subject, or null if a key needs a pin. */
   ruleOf(subject: number): string | null {
     const convention = this.#bySubject.get(subject);
-    return convention?.exceptions.length === 0 && !convention.isOverridden ? convention.rule : null;
+    return convention?.exceptions.length === 0 ? convention.rule : null;
   }
 
   /** Returns the rule that has been chosen for a subject, even if it has exceptions. */
@@ -45,12 +43,12 @@ export class KeyConventions {
 
   /** Returns false if the pin contradicts earlier ones. Otherwise later ones must match it. */
   propose(pin: KeyPin): boolean {
-    const convention = this.#bySubject.get(pin.subject) ?? new Convention();
-    this.#bySubject.set(pin.subject, convention);
-    const verdict = convention.allows(pin);
-    if (verdict !== null) return verdict;
-    convention.pin(pin);
-    this.pending.push(pin);
+    const pins = this.#split(pin);
+    const verdicts = pins.map((each) => this.#conventionOf(each.subject).allows(each));
+    if (verdicts.includes(false)) return false;
+    const undecided = pins.filter((_, index) => verdicts[index] === null);
+    for (const each of undecided) this.#conventionOf(each.subject).pin(each);
+    if (undecided.length > 0) this.pending.push(pin);
     return true;
   }
 
@@ -64,9 +62,26 @@ export class KeyConventions {
     this.#replay(recorded);
     const isCompatible =
       pending.every((pin) => this.propose(pin)) &&
-      [...before].every(([subject, old]) => this.#bySubject.get(subject)?.keepsRuleOf(old));
+      [...before].every(([subject, old]) => this.#conventionOf(subject).keepsRuleOf(old));
     if (!isCompatible) this.#replay(recorded);
     return isCompatible;
+  }
+
+  /** Returns a pin for each subject to which this one applies. */
+  #split({ topicSubject, ...pin }: KeyPin): KeyPin[] {
+    if (topicSubject === undefined) return [pin];
+    // A key that the join has pinned through one topic must be in that partition of the others too,
+    // whichever rule they have.
+    const rule = this.usualRuleOf(topicSubject);
+    const overridesRule =
+      rule !== null && !pin.rules.includes(rule) && this.pinsOf(pin.subject).has(pin.key);
+    return [pin, { ...pin, subject: topicSubject, overridesRule }];
+  }
+
+  #conventionOf(subject: number): Convention {
+    const convention = this.#bySubject.get(subject) ?? new Convention();
+    this.#bySubject.set(subject, convention);
+    return convention;
   }
 
   #replay(recorded: readonly KeyPin[]): void {
@@ -80,10 +95,8 @@ export class KeyConventions {
 /** Allows exactly one value for each key, which only a correction changes. */
 class Convention {
   rule: string | null = null;
-  /** The keys that were pinned before the rule was chosen, and that it does not explain. */
-  exceptions: readonly KeyPin[] = [];
-  /** Whether it does not explain a key that was pinned later. */
-  isOverridden = false;
+  /** The pins that the rule does not explain. */
+  exceptions: KeyPin[] = [];
   readonly pins = new Map<number, KeyPin>();
   readonly #votes = new Map<string, number>();
 
@@ -92,14 +105,14 @@ class Convention {
     const pinned = this.pins.get(key);
     if (pinned !== undefined && isCorrection) return null;
     if (pinned !== undefined) return pinned.value === value;
-    if (this.rule === null || (overridesRule && this.pins.size < pinsMax)) return null;
+    if (this.rule === null || overridesRule) return null;
     return rules.includes(this.rule);
   }
 
   pin(pin: KeyPin): void {
     this.pins.set(pin.key, pin);
     if (this.rule !== null) {
-      this.isOverridden ||= !pin.rules.includes(this.rule);
+      if (!pin.rules.includes(this.rule)) this.exceptions.push(pin);
       return;
     }
     for (const rule of pin.rules) this.#votes.set(rule, (this.#votes.get(rule) ?? 0) + 1);

@@ -1,23 +1,18 @@
 import { crc32 } from "node:zlib";
 import { partitionOfKey } from "@sordini/client";
-import { fnv1a } from "./hashes.ts";
+import { fnv1a, legacyMurmur2 } from "./hashes.ts";
 
-/** The default partitioners of Java's client and the SDK, of librdkafka, and of Sarama. */
+/**
+ * The default partitioners of Java's client and the SDK, of librdkafka, of Sarama, and of kafkajs
+ * before its version 2. The metadata of apps holds their names.
+ */
 export const partitioners: Readonly<Record<string, (key: Uint8Array, count: number) => number>> = {
   murmur2: partitionOfKey,
   "CRC-32": (key, count) => crc32(key) % count,
   "FNV-1a": (key, count) => Math.abs(fnv1a(key)) % count,
+  "kafkajs's LegacyPartitioner": (key, count) => (legacyMurmur2(key) & 0x7fff_ffff) % count,
 };
 export const partitionerNames = Object.keys(partitioners);
-export const unknownPartitioner = "unknown";
 
-/** Names the default partitioners that choose a partition for a key, or else the unknown one. */
-export function partitionersOf(
-  key: Uint8Array,
-  { partition, partitionCount }: Readonly<Record<"partition" | "partitionCount", number>>,
-): string[] {
-  const known = partitionerNames.filter(
-    (name) => partitioners[name]?.(key, partitionCount) === partition,
-  );
-  return known.length > 0 ? known : [unknownPartitioner];
-}
+/** Pins that 1.0.0-rc.5 wrote have this rule if no partitioner explained their key. */
+export const unknownPartitioner = "unknown";

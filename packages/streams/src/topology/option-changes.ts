@@ -23,7 +23,10 @@ export function addInputsToLayouts(graph: Graph): void {
     if (selectors.length > 0) clauses.push(`after ${describeSelectors(selectors)}`);
     const [source] = localSourcesOf([node]);
     const partitioner = source?.keyGroup?.partitioner;
-    if (partitioner !== undefined) clauses.push(`by the partitioner ${fingerprintOf(partitioner)}`);
+    // Declaring a custom partitioner moves no key, so the stored entries stay valid.
+    if (typeof partitioner === "function") {
+      clauses.push(`by the partitioner ${fingerprintOf(partitioner)}`);
+    }
     Object.assign(store, { layout: clauses.join(", ") });
   }
 }

@@ -28,7 +28,7 @@ export interface AnySourceOptions {
   readonly time?: TimeExtractor;
   readonly validTime?: TimeValidator;
   readonly maxFutureMs?: number;
-  readonly partitioner?: SourcePartitioner;
+  readonly partitioner?: SourcePartitioner | "custom";
   readonly repartition?: boolean;
   readonly tombstones?: boolean;
   readonly name?: string;
@@ -80,13 +80,18 @@ class SharedSource {
     this.decoding = decoding;
   }
 
-  setPartitioner(partitioner: SourcePartitioner): void {
-    checkFunction(partitioner, `The partitioner option of the topic "${this.topicName}"`);
+  setPartitioner(partitioner: SourcePartitioner | "custom"): void {
+    if (typeof partitioner !== "function" && partitioner !== "custom") {
+      throw invalidTopology(
+        `The partitioner option of the topic "${this.topicName}" must be a function or "custom", ` +
+          `got ${formatValue(partitioner)}.`,
+      );
+    }
     const node = this.outlet.node as SourceNode;
     if ((node.partitioner ?? partitioner) !== partitioner) {
       throw invalidTopology(
         `The topic "${this.topicName}" is read twice with different partitioner options. ` +
-          "Pass the same function in both places.",
+          "Pass the same function or value in both places.",
       );
     }
     Object.assign(node, { partitioner });

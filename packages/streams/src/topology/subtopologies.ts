@@ -56,20 +56,19 @@ function markPartitioning({ nodes, stores }: Graph): void {
     Object.assign(stores.get(store) as StoreDefinition, { isPartitionedByProducers: true });
   }
   for (const sources of new Set(groups.values())) {
-    const isFed = ({ name }: StoreDefinition) => upstream.get(name)?.some((s) => sources.has(s));
-    const keyGroup = keyGroupOf([...sources], [...stores.values()].filter(isFed));
+    const keyGroup = keyGroupOf([...sources]);
     for (const source of sources) Object.assign(source, { keyGroup });
   }
 }
 
-function keyGroupOf(sources: readonly SourceNode[], stores: KeyGroup["stores"]): KeyGroup {
+function keyGroupOf(sources: readonly SourceNode[]): KeyGroup {
   const topics = sources.map(({ topicName }) => topicName).sort();
   const hasRepartition = sources.some(({ isRepartition }) => isRepartition);
   const [partitioner, other] = new Set(sources.flatMap((source) => source.partitioner ?? []));
   if (other !== undefined) {
     throw invalidTopology(
       `The topics ${listed(topics)} meet in a join or a store, but have different partitioner ` +
-        "options. Pass the same function for all of them, or call keyBy on each.",
+        "options. Pass the same one for all of them, or call keyBy on each.",
     );
   }
   if (partitioner !== undefined && hasRepartition) {
@@ -78,8 +77,17 @@ function keyGroupOf(sources: readonly SourceNode[], stores: KeyGroup["stores"]):
         "whereas keyBy uses murmur2. Call keyBy on each of them.",
     );
   }
+  // Nothing checks the declaration, so it must not cover a topic for which it was not made.
+  const undeclared = sources.find((source) => source.partitioner === undefined);
+  if (partitioner === "custom" && undeclared !== undefined) {
+    throw invalidTopology(
+      `The topics ${listed(topics)} meet in a join or a store, but "${undeclared.topicName}" ` +
+        'lacks { partitioner: "custom" }. Add it if all their producers choose the same ' +
+        "partition for a key. Otherwise call keyBy on each of them.",
+    );
+  }
   const tables = sources.filter((s) => s.isTable && !s.isRepartition).map((s) => s.topicName);
-  return { topics, tables, hasRepartition, partitioner, stores };
+  return { topics, tables, hasRepartition, partitioner };
 }
 
 function storeOf(node: PlanNode): string | null {

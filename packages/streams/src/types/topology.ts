@@ -32,11 +32,17 @@ export interface SourceOptions<T extends Topic, V = ReceivedValue<T>> {
     record: ConsumedRecord<KeyOf<T>, ReceivedValue<T>>,
   ) => boolean;
   /**
-   * The producers' partitioner. Topics that meet in a join or a store need it, unless it is the
-   * default of Java, librdkafka or Sarama. It applies to all of them, and gets the same `topic` for
-   * each. Without a `keyBy`, a record in another partition fails with `WRONG_PARTITION`.
+   * How the producers choose a key's partition. By default, a store or a join learns from its first
+   * keys whether they use the partitioner of Java, librdkafka or Sarama, or kafkajs's legacy one. A
+   * record in another partition then fails with `WRONG_PARTITION`, unless it passes a `keyBy`.
+   *
+   * `"custom"` declares that the producers keep each key in one partition of their own choice, so
+   * nothing is checked. Adding it keeps the state. Each topic of a join needs it.
+   *
+   * A function is checked for every record, and changing it needs new stores. It applies to all
+   * topics of a join, and gets the same `topic` for each.
    */
-  readonly partitioner?: SourcePartitioner;
+  readonly partitioner?: SourcePartitioner | "custom";
   /**
    * Reads the topic through an internal one, with the same keys and in event-time order. Use it for
    * a table whose topic has gained partitions, or has another count than the stream that joins it.

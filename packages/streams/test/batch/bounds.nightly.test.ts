@@ -82,7 +82,7 @@ const cases: Record<string, Partial<History> & { readonly reaches: readonly Boun
     episodes: [episode(2_000, "rename")],
   },
   "the keys do not show their partitioner": {
-    reaches: ["pinsMax"],
+    reaches: ["votesMax"],
     trunk: ["leftJoin"],
     partitions: 2,
     episodes: [episode(2_000, "rename", () => ({ key: pick(...ambiguousKeys) }))],
@@ -187,7 +187,7 @@ function watchTasks(reached: Set<Bound>): void {
   watch(KeyConventions.prototype, "ruleOf", (rule: string | null, { pending }) => {
     if (rule === null) return;
     const isTied = pending.every(({ rules }) => rules.length > 1);
-    reached.add(isTied ? "pinsMax" : "leadMin");
+    reached.add(isTied ? "votesMax" : "leadMin");
   });
   watch(ReplayingTask.prototype, "checkpoint", ({ parts }: PositionedCheckpoint) => {
     if ([...parts.values()].some((text) => text.includes("offset=-1")))

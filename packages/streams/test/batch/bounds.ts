@@ -9,10 +9,10 @@ export const reachedBounds = [
   "heldRecordBytesMax",
   "leadMin",
   "periodVersionsMin",
-  "pinsMax",
   "recordsAheadMax",
   "samplesMax",
   "textLengthMax",
+  "votesMax",
 ] as const;
 
 export type Bound = (typeof reachedBounds)[number];
@@ -40,5 +40,4 @@ export const otherBounds = {
     "topicNameLengthMax",
   ],
   "It limits only a query's search for misplaced keys.": ["seenKeysMax"],
-  "It only ends the choice of a rule, and the other keys stay pinned.": ["votesMax"],
 };

@@ -1,12 +1,10 @@
 // Two producers with different partitioners write one topic, after the app has seen many keys.
 
+import { crc32 } from "node:zlib";
 import { Client, partitionOfKey, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { topology, tumbling } from "../../src/index.ts";
-import { CheckpointWriter } from "../../src/runtime/checkpoint-writer.ts";
-import { StoredKeys } from "../../src/runtime/stored-keys.ts";
-import { KeyPlacements } from "../../src/task/key-placements.ts";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { type SourceOptions, topology, tumbling } from "../../src/index.ts";
 import { createTopics, read, runningTasks, stateDirectory, until } from "./support.ts";
 
 let cluster: TestCluster;
@@ -28,7 +26,7 @@ const usual = (keys: readonly string[]) => keys.map((key) => ({ key, value: "usu
 const stray = (keys: readonly string[]) =>
   keys.map((key) => ({ key, value: "stray", partition: 1 - partitionOfKey(key, 2) }));
 
-test("a key fails in its second partition, across instances and restarts", async () => {
+test("all instances and restarts keep the partitioner of the first keys", async () => {
   const [clicks, failed] = [named("clicks"), named("failed")];
   await createTopics(client, 2, [clicks, failed]);
   const counter = topology("counter", ({ stream }) => ({ n: stream(clicks).count("n") }));
@@ -50,21 +48,55 @@ test("a key fails in its second partition, across instances and restarts", async
     await send(usual(keysOf("user", 200)));
     await send(usual([...early, ...later]));
     await send(stray(early));
-    // Only one instance sees this key first, so the other one must learn of it.
-    await send(stray(["lone"]));
-    await send(usual(["lone"]));
     await send(stray(custom));
   }
   await using app = await start();
-  await send([...stray(later), ...usual(custom)]);
-  await send([...usual(later), ...stray(custom)]);
+  await send([...stray(later), ...stray(keysOf("new", 100))]);
+  await send(usual([...later, ...custom]));
 
-  const expected = [...early, ...later].map((key) => `${key} stray`);
-  expected.push(...["lone", ...custom].map((key) => `${key} usual`));
+  const refused = [...early, ...custom, ...later, ...keysOf("new", 100)];
   const lettersOf = async () => (await read(client, failed)).map((r) => `${r.key} ${r.value}`);
-  await expect.poll(async () => (await lettersOf()).sort()).toEqual(expected.sort());
-  for (const key of [...early, "lone"]) expect(await app.tables.n.get(key)).toBe(1);
-  for (const key of [...later, ...custom]) expect(await app.tables.n.get(key)).toBe(2);
+  await expect
+    .poll(async () => (await lettersOf()).sort())
+    .toEqual(refused.map((key) => `${key} stray`).sort());
+  for (const key of [...early, ...custom]) expect(await app.tables.n.get(key)).toBe(1);
+  for (const key of later) expect(await app.tables.n.get(key)).toBe(2);
+});
+
+test("the declaration of a custom partitioner keeps the state from before it", async () => {
+  const [orders, name] = [named("orders-by-region"), "regions"];
+  await createTopics(client, 2, [orders]);
+  const version = (options: SourceOptions<typeof orders>) =>
+    topology(name, ({ stream }) => ({ n: stream(orders, options).count("n") }));
+  const stateDir = stateDirectory();
+  const [old, placed] = [keysOf("user", 200), keysOf("placed", 10)];
+  await using producer = client.producer();
+  {
+    await using app = await version({}).start(client, { stateDir });
+    await producer.sendMany(orders, usual(old));
+    await until(() => app.counts.processed === old.length);
+    await producer.sendMany(orders, stray(placed));
+    await expect(app.stopped).rejects.toThrow(
+      'stream("orders-by-region", { partitioner: "custom" })',
+    );
+  }
+  // Without these records, only the stored state can give the right counts.
+  const committed = await client.admin().listGroupOffsets(name);
+  await client
+    .admin()
+    .deleteRecords(
+      committed.map(({ topic, partition, offset }) => ({ topic, partition, beforeOffset: offset })),
+    );
+  const declared = version({ partitioner: "custom" });
+  expect(await declared.plan(client)).toMatchObject({
+    isRefused: false,
+    steps: [{ name: "n", action: "keep" }],
+  });
+  await using app = await declared.start(client, { stateDir });
+  await producer.sendMany(orders, usual(old));
+  await until(() => app.counts.processed === old.length + placed.length);
+  for (const key of old) expect(await app.tables.n.get(key)).toBe(2);
+  for (const key of placed) expect(await app.tables.n.get(key)).toBe(1);
 });
 
 test.each(["committed", "uncommitted"])("a key whose window is %s stops the app", async (name) => {
@@ -89,104 +121,30 @@ test.each(["committed", "uncommitted"])("a key whose window is %s stops the app"
   await expect(app.stopped).rejects.toMatchObject({ code: "WRONG_PARTITION" });
 });
 
-test("a backlog from two partitioners splits no key", async () => {
+test("two instances that start with different partitioners split no key", async () => {
   const [input, failed] = [named("mixed"), named("mixed-failed")];
   await createTopics(client, 2, [input, failed]);
   await using producer = client.producer();
   const keys = keysOf("user", 1_000);
-  await producer.sendMany(input, [...stray(keys), ...usual(keys), ...usual(keys)]);
+  const byCrc = keys.map((key) => ({ key, value: "stray", partition: crc32(key) % 2 }));
   const name = "backlog";
   const counter = topology(name, ({ stream }) => void stream(input).count("n"));
-  await using _app = await counter.start(client, {
-    stateDir: stateDirectory(),
-    deadLetter: failed,
-  });
-  await until(async () => sumOf(await client.admin().listGroupOffsets(name)) === 3_000);
+  const start = () => counter.start(client, { stateDir: stateDirectory(), deadLetter: failed });
+  await using first = await start();
+  await using second = await start();
+  await until(() => [first, second].every((app) => runningTasks(app) === 1));
+  // Each instance first sees only the keys of another partitioner than the other instance does.
+  const opening = [
+    ...byCrc.filter(({ partition }) => partition === 0),
+    ...usual(keys.filter((key) => partitionOfKey(key, 2) === 1)),
+  ];
+  await producer.sendMany(input, [...opening, ...byCrc, ...usual(keys)]);
+  const total = opening.length + 2 * keys.length;
+  await until(async () => sumOf(await client.admin().listGroupOffsets(name)) === total);
   const entries = await read(client, named(`${name}-n-changelog`));
   const partitionsOf = (key: string) =>
     new Set(entries.filter((entry) => entry.key?.endsWith(key)).map((entry) => entry.partition));
   expect(keys.filter((key) => partitionsOf(key).size !== 1)).toEqual([]);
-});
-
-test("a key may move whenever its state has been deleted", async () => {
-  const [users, failed] = [named("users"), named("failed-users")];
-  await createTopics(client, 2, [users, failed]);
-  await using app = await topology("moves", ({ table }) => ({ users: table(users) })).start(
-    client,
-    { stateDir: stateDirectory(), deadLetter: failed },
-  );
-  await using producer = client.producer();
-  let sent = 0;
-  const send = async (value: string | null, partition: number) => {
-    await producer.send(users, { key: "ada", value, partition });
-    sent++;
-    await until(async () => sumOf(await client.admin().listGroupOffsets("moves")) === sent);
-  };
-  for (const partition of [0, 1, 0]) {
-    await send("kept", partition);
-    await send("refused", 1 - partition);
-    await expect.poll(() => app.tables.users.get("ada")).toBe("kept");
-    await send(null, partition);
-  }
-  expect((await read(client, failed)).map(({ value }) => value)).toEqual(Array(3).fill("refused"));
-});
-
-test("a long search delays the commit, but not a rebalance", async () => {
-  const { apps, start, send, commit, outcome } = await startTable("slow", 1);
-  await commit(usual(["ada"]));
-  const search = holdSearch();
-  await send(stray(["ada"]));
-  await search.reached;
-  await start();
-  await until(() => apps.every((app) => runningTasks(app) === 1));
-  search.release();
-  expect(await outcome()).toEqual({ stored: ["usual"], failed: ["stray"] });
-});
-
-test("a stray fails if another instance commits its key just after the search", async () => {
-  const { send, committed, outcome } = await startTable("overtaken", 2);
-  const search = holdSearch();
-  await send(stray(["ada"]));
-  await search.reached;
-  const before = await committed();
-  await send(usual(["ada"]));
-  await until(async () => (await committed()) > before);
-  search.release();
-  expect(await outcome()).toEqual({ stored: ["usual"], failed: ["stray"] });
-});
-
-test("a key fails if another instance pins it just before it is written", async () => {
-  const { apps, send, commit, outcome } = await startTable("pinned", 2);
-  await commit(stray(["first"]));
-  await commit(usual(keysOf("user", 10)));
-  const writing = newGate();
-  const spy = vi.spyOn(CheckpointWriter.prototype, "write");
-  onTestFinished(() => spy.mockRestore());
-  spy.mockImplementationOnce(async function (this: CheckpointWriter, ...args) {
-    await writing.pass();
-    return this.write(...args);
-  });
-  await send(usual(["ada"]));
-  await writing.reached;
-  await send(stray(["ada"]));
-  await until(() => apps.reduce((sum, { counts }) => sum + counts.processed, 0) === 212);
-  writing.release();
-  expect(await outcome()).toEqual({ stored: ["stray"], failed: ["usual"] });
-});
-
-test("a deleted key cannot move while it returns to its old partition", async () => {
-  const { send, commit, outcome } = await startTable("returning", 1);
-  await commit(stray(["ada"]));
-  await commit(stray(["ada"]).map((record) => ({ ...record, value: null })));
-  const search = holdSearch();
-  await send(usual(["ada"]));
-  await search.reached;
-  const accepts = vi.spyOn(KeyPlacements.prototype, "accepts");
-  onTestFinished(() => accepts.mockRestore());
-  await send(stray(["ada"]));
-  await until(() => accepts.mock.calls.length > 0);
-  search.release();
-  expect(await outcome()).toEqual({ stored: ["stray"], failed: ["usual"] });
 });
 
 test("a table warns once of records without a key, and a join does not", async () => {
@@ -202,68 +160,6 @@ test("a table warns once of records without a key, and a join does not", async (
   const warnings = logger.warn.mock.calls.filter(([, text]) => text.includes("without a key"));
   expect(warnings).toMatchObject([[{ topic: "prices" }, expect.any(String)]]);
 });
-
-/** Starts instances of an app with one table, whose usual partitioner is then known. */
-async function startTable(name: string, instances: number) {
-  const [input, failed] = [named(`${name}-input`), named(`${name}-failed`)];
-  await createTopics(client, 2, [input, failed]);
-  const app = topology(name, ({ table }) => void table(input, { name: "rows" }));
-  const apps: Awaited<ReturnType<typeof app.start>>[] = [];
-  const start = async () => {
-    const started = await app.start(client, { stateDir: stateDirectory(), deadLetter: failed });
-    onTestFinished(() => started.close());
-    apps.push(started);
-  };
-  const committed = async () => sumOf(await client.admin().listGroupOffsets(name));
-  let sent = 0;
-  const send = async (records: { key: string; value: string | null }[]) => {
-    await using producer = client.producer();
-    await producer.sendMany(input, records);
-    sent += records.length;
-  };
-  const commit = async (records: Parameters<typeof send>[0]) => {
-    await send(records);
-    await until(async () => (await committed()) === sent);
-  };
-  /** Resolves to the values of the key "ada" in all partitions, and to the dead letters. */
-  const outcome = async () => {
-    await until(async () => (await committed()) === sent);
-    const entries = await read(client, named(`${name}-rows-changelog`));
-    const own = entries.filter(({ key }) => key?.endsWith("ada"));
-    const last = new Map(own.map(({ partition, value }) => [partition, value]));
-    return {
-      stored: [...last.values()].flatMap((value) => value?.match(/usual|stray/) ?? []),
-      failed: (await read(client, failed)).map(({ value }) => value),
-    };
-  };
-  while (apps.length < instances) await start();
-  await until(() => apps.every((each) => runningTasks(each) === 2 / instances));
-  await commit(usual(keysOf("user", 200)));
-  return { apps, start, send, commit, committed, outcome };
-}
-
-function newGate() {
-  const [reached, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-  onTestFinished(() => released.resolve());
-  const pass = () => {
-    reached.resolve();
-    return released.promise;
-  };
-  return { pass, reached: reached.promise, release: released.resolve };
-}
-
-/** Holds back the result of the next search. */
-function holdSearch() {
-  const gate = newGate();
-  const spy = vi.spyOn(StoredKeys.prototype, "locate");
-  onTestFinished(() => spy.mockRestore());
-  spy.mockImplementationOnce(async function (this: StoredKeys, ...args) {
-    const found = await this.locate(...args);
-    await gate.pass();
-    return found;
-  });
-  return gate;
-}
 
 function sumOf(offsets: readonly { readonly offset: number | null }[]): number {
   return offsets.reduce((sum, { offset }) => sum + (offset ?? 0), 0);

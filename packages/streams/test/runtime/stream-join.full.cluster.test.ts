@@ -36,8 +36,9 @@ test("a join finds each pair once across aborts, restarts and a lost directory",
     const rights = times.map((timeMs) => ({ key: `${timeMs - lagMs}`, value: timeMs }));
     await Promise.all([producer.sendMany(left, lefts), producer.sendMany(right, rights)]);
     spy.mockImplementationOnce(async function (this: CheckpointWriter, tx, source) {
-      await this.write(tx, source);
-      await Promise.all(this.changelogWrites);
+      const changelogEnds = await this.write(tx, source);
+      const changed = [...source.checkpoint.changes.values()].filter(({ size }) => size > 0);
+      await until(() => changelogEnds.size === changed.length);
       throw new Error("This transaction is aborted");
     });
     await using app = await joining.start(client, { stateDir });
