@@ -5,6 +5,7 @@ import {
   planRedrive,
   redrive,
 } from "@sordini/client";
+import { deadLetterHeaders } from "@sordini/model";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runInProcess } from "./support/console.ts";
@@ -125,23 +126,43 @@ test("understands Kafka Connect and Spring, and skips records without an origin"
     { "sordini.dead-letter.topic": "_schemas" },
     { "__connect.errors.topic": "__consumer_offsets" },
   ]);
-  expect((await run("topic redrive orders-dlq --allow orders")).stdout).toBe(
+  const refused = await run("topic redrive orders-dlq --allow orders");
+  expect(refused.exitCode).toBe(1);
+  expect(refused.stderr).toMatch(/All groups will get 2 unmatched.*--skip-unmatched.*--yes/s);
+  expect(await read("orders")).toEqual([]);
+  expect((await run("topic redrive orders-dlq --allow orders --yes")).stdout).toBe(
     "sent 2 dead letters to orders for all groups\n" +
       "skipped 4 records whose headers name no origin, or an internal or skipped topic\n",
   );
   expect(await read("orders")).toEqual(["1 v0 own", "2 v1"]);
 });
 
+test("--skip-unmatched leaves out an edited letter, even with --yes and --all-groups", async () => {
+  await create("fees", "fees-failed");
+  await client.producer().send("fees", { value: "v0", partition: 0 });
+  const headers = deadLetterHeaders({ topic: "fees", partition: "0", offset: "0", group: "g" });
+  await send("fees-failed", [headers, headers]);
+  const line = "topic redrive fees-failed --allow fees --skip-unmatched --yes";
+  expect((await run(`${line} --all-groups --dry-run`)).stdout).toBe(
+    "would send 1 dead letter to fees for all groups\nwould skip 1 unmatched dead letter\n",
+  );
+  expect((await run(line)).stdout).toBe(
+    "sent 1 dead letter to fees for group g\nskipped 1 unmatched dead letter\n",
+  );
+  expect(await read("fees")).toEqual(["0 v0", "0 v0 sordini.dead-letter.redriven-for"]);
+});
+
 test("S45: writes only to topics that were named, and never to an internal one", async () => {
   await create("payments", "forged");
   await send("forged", [{ "sordini.dead-letter.topic": "payments" }]);
-  const { exitCode, stderr } = await run("topic redrive forged --allow mail");
+  const { exitCode, stderr } = await run("topic redrive forged --allow mail --yes");
   expect(exitCode).toBe(1);
   expect(stderr).toContain('belongs to topic "payments", which was not allowed');
   expect((await run("topic redrive forged")).stderr).toContain("--allow TOPIC or --to TOPIC");
   await expect(redrive(client, { topic: "forged" })).rejects.toThrow("Name the destinations");
   for (const flag of ["--allow", "--to"]) {
-    expect((await run(`topic redrive forged ${flag} _schemas`)).stderr).toContain("internal topic");
+    const refused = await run(`topic redrive forged ${flag} _schemas --yes`);
+    expect(refused.stderr).toContain("internal topic");
   }
   expect(await read("payments")).toEqual([]);
 });
@@ -153,8 +174,8 @@ test("the advice on a forged letter skips only that letter", async () => {
     "mixed",
     origins.map((name) => ({ "sordini.dead-letter.topic": name })),
   );
-  const { stderr } = await run("topic redrive mixed --allow bills");
-  await run(`topic redrive mixed --allow bills ${/--skip \S+/.exec(stderr)?.[0]}`);
+  const { stderr } = await run("topic redrive mixed --allow bills --yes");
+  await run(`topic redrive mixed --allow bills --yes ${/--skip \S+/.exec(stderr)?.[0]}`);
   expect((await read("bills")).map((line) => line.slice(2)).sort()).toEqual(["v0", "v2"]);
 });
 
@@ -166,7 +187,7 @@ test("the advice on a compacted topic skips only its letters, in a first redrive
     "both",
     ["notes", "users", "notes", "users"].map((name) => ({ "sordini.dead-letter.topic": name })),
   );
-  const line = "topic redrive both --allow notes --allow users";
+  const line = "topic redrive both --allow notes --allow users --yes";
   const { stderr } = await run(line);
   const { stdout } = await run(`${line} ${/--skip \S+/.exec(stderr)?.[0]}`);
   expect(stdout).toMatch(/sent 2 dead letters to notes .*\nskipped 2 records/);

@@ -16,6 +16,7 @@ export * from "./admin/mirror-calls.ts";
 export { fatalErrors } from "./retries/fatal-errors.ts";
 export { destinationOf, originalOf } from "./redrive/origin.ts";
 export { Copies } from "./redrive/copies.ts";
+export { toRecordHeaders } from "./redrive/references.ts";
 export { countsByRecipient, findIdleGroups } from "./redrive/recipients.ts";
 export { onlyJob, parseJobHandle } from "./cluster/job-names.ts";
 export { deadJobOf } from "./redrive/dead-jobs.ts";

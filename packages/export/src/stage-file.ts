@@ -1,6 +1,6 @@
-import type { ClientApi, ConsumedBatch, ConsumedRecord, PartitionProgress } from "@sordini/client";
+import type { ClientApi, ConsumedBatch, PartitionProgress } from "@sordini/client";
 import { SordiniError } from "@sordini/client";
-import { foreignOriginalOf, redriveMarkHeader } from "@sordini/model";
+import { copyReaderOption } from "@sordini/model";
 import type { ClaimChain } from "./claim-chain.ts";
 import { type Destination, ExportError, type Upload } from "./destination.ts";
 import { type Claim, positionName } from "./documents.ts";
@@ -65,8 +65,11 @@ class RangeWriter {
 
   async read(): Promise<void> {
     const { client, topic, signal } = this.#options;
-    const { start, leaderEpoch } = this.#range;
-    await using consumer = client.consumer({ stopAtEnd: true, fetchBytes });
+    const { start, leaderEpoch, readFrom } = this.#range;
+    // An export has no dead letters, so every redriven copy is for another group.
+    const firstOffsets = new Map([[topic, Array<number>(this.#partition + 1).fill(readFrom)]]);
+    const internal = { [copyReaderOption]: { group: "", firstOffsets } };
+    await using consumer = client.consumer({ ...internal, stopAtEnd: true, fetchBytes });
     const onProgress = (progress: PartitionProgress): void => {
       // Compaction may have removed the original of a redriven copy.
       this.#range.readFrom = Math.max(this.#range.readFrom, progress.compactedEnd ?? 0);
@@ -100,7 +103,7 @@ class RangeWriter {
   /** Returns whether the file takes further records. */
   async #add(batch: ConsumedBatch): Promise<boolean> {
     if (batch.firstOffset < this.#range.end) throw this.#logChanged();
-    const records = [...batch].filter((record) => !isRepeat(record, this.#range.readFrom));
+    const records = [...batch];
     if (records.length === 0) {
       this.#moveTo({ position: batch.nextOffset, leaderEpoch: batch.leaderEpoch });
       return true;
@@ -146,15 +149,4 @@ class RangeWriter {
     const message = `Cannot read ${name} at offset ${this.#range.end}, because its log has changed`;
     return new ExportError(message, { isTransient: true });
   }
-}
-
-/**
- * Returns whether this is a redriven copy of a record that the export has. The SDK's own rule also
- * depends on the log's start at the time of reading, which would repeat an expired original.
- */
-function isRepeat(record: ConsumedRecord, readFrom: number): boolean {
-  const [first] = record.headers;
-  if (first?.[0] !== redriveMarkHeader || first[1] === null) return false;
-  // An export has no dead letters, so every copy is for another group.
-  return (foreignOriginalOf(first[1], record, { group: "" }) ?? -1) >= readFrom;
 }

@@ -1,4 +1,4 @@
-// The SDK and Streams write their dead letters with the same headers.
+// The SDK, Streams and brokers write their dead letters with the same headers.
 
 import { utf8Decode } from "@sordini/base";
 import { errorLengthsMax } from "./error-text.ts";

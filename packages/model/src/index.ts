@@ -7,6 +7,7 @@ export * from "./codes.ts";
 export * from "./commit-notes.ts";
 export * from "./configs.ts";
 export * from "./dead-letters.ts";
+export * from "./letter-forms.ts";
 export * from "./default-retention.ts";
 export * from "./redrive-marks.ts";
 export * from "./error-text.ts";

@@ -1,5 +1,6 @@
 // A dead letter's copy is for the group that has failed it. The copy says so in a header, its mark,
-// and other groups pass over it if they have had the original (docs/design/sdk.md#redriven-copies).
+// and other groups pass over it if it equals an original that they have had
+// (docs/design/sdk.md#redriven-copies).
 
 import { crc32c, type Offset, utf8Decode, utf8Encode } from "@sordini/base";
 import { deadLetterPrefix } from "./dead-letters.ts";
@@ -57,8 +58,9 @@ export function checksumOf({ key, value }: Content): string {
 }
 
 /**
- * Returns the offset of a copy's original if the copy is for another recipient. Returns null if it
- * is for this one, or if the mark is malformed or was not made for this record.
+ * Returns the offset that a mark for another recipient names. Returns null if the mark is for this
+ * one, is malformed, or was not made for this record. Any producer can forge a mark, so the reader
+ * must still compare the copy with the record at that offset.
  */
 export function foreignOriginalOf(
   markBytes: Uint8Array,
@@ -72,7 +74,8 @@ export function foreignOriginalOf(
     return null;
   }
   const { group, incarnation, offset } = mark;
-  if (typeof group !== "string" || typeof offset !== "number" || offset >= copy.offset) return null;
+  if (typeof group !== "string" || typeof offset !== "number") return null;
+  if (!Number.isInteger(offset) || offset >= copy.offset) return null;
   if (mark.topic !== copy.topic || mark.partition !== copy.partition) return null;
   const wasReset = Boolean(incarnation && reader.incarnation) && incarnation !== reader.incarnation;
   if (group === reader.group && !wasReset) return null;

@@ -160,23 +160,25 @@ test("dead letters stay in order if compaction has removed one of their jobs", a
   expect(letters.map(({ value }) => value && utf8Decode(value))).toEqual([null, "b"]);
 });
 
-test("an oversized dead letter holds back no other, and is written once it fits", async () => {
+test("a dead letter that is too large even as a reference is written once it fits", async () => {
   const { cluster, add, member } = await start(deadLetters);
   const failed = await cluster.topic("failed", {
-    configs: { ...optIn, "max.message.bytes": "2000" },
+    configs: { ...optIn, "max.message.bytes": "200" },
   });
-  const large = "x".repeat(3_000);
-  await add(large, "small");
+  await add("x".repeat(3_000), "small");
   const worker = member("worker");
   await worker.fetch();
   await worker.acknowledge(0, [reject, reject]);
   await cluster.time.advance(6_000);
-  expect(await cluster.at(1).read(failed)).toEqual(["small"]);
+  expect(await cluster.at(1).read(failed)).toEqual([]);
   const resource = { type: "topic", name: "failed" } as const;
-  const changes = [{ resource, key: "max.message.bytes", value: "9000" }];
+  const changes = [{ resource, key: "max.message.bytes", value: "2000" }];
   cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
   await cluster.time.advance(6_000);
-  expect(await cluster.at(1).read(failed)).toEqual(["small", large]);
+  expect(await cluster.at(1).read(failed)).toEqual(["", "small"]);
+  // A retry must not take the reference for the job, as it would with this header.
+  const [letter] = recordsIn(((await cluster.at(1).fetch(failed)) as FetchedPartition).recordSets);
+  expect(letter!.readHeaders().map(({ key }) => key)).not.toContain("sordini.dead-letter.topic");
 });
 
 test("a dead letter loses its stack if it does not fit otherwise", async () => {

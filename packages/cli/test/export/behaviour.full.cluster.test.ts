@@ -194,7 +194,7 @@ test("a group's name as the prefix leaves that group alone", async () => {
   expect(groups.filter((group) => group.startsWith("billing"))).toEqual([own, own]);
 });
 
-test("a redriven copy is exported only where its original is missing", async () => {
+test("a redriven copy is exported only where its original is missing or gone", async () => {
   const { topic, files, send, sentKeys, toEnd } = await prepare();
   const [skipping, late, deadLetter] = [
     temporaryDirectory(),
@@ -209,9 +209,9 @@ test("a redriven copy is exported only where its original is missing", async () 
   await mail.run(topic, fail, { deadLetter, onError() {} });
   await toEnd();
   await redrive(client, { topic: deadLetter, allowedTopics: [topic] });
-  await client.admin().deleteRecords([{ topic, partition: 0, beforeOffset: 12 }]);
   expect(await toEnd()).toMatchObject({ exitCode: 0, stdout: "Exported 0 records in 0 files.\n" });
   expect(keysIn(files)).toEqual(sentKeys());
+  await client.admin().deleteRecords([{ topic, partition: 0, beforeOffset: 12 }]);
   await toEnd("--to", late);
   expect(keysIn(join(late, topic))).toEqual(["10.1"]);
   await toEnd("--to", skipping, "--skip-deleted");

@@ -28,7 +28,7 @@ import { deleteQueueOffsets, startOffsetStore } from "./queues/share-groups.ts";
 import { findUnreachableBrokers, surveyQuorum } from "./outages.ts";
 import { addQuorumVoter, describeQuorum, removeQuorumVoter } from "./quorum.ts";
 import { alterQuotas, describeQuotas } from "./quotas.ts";
-import { readBatches } from "./read-batches.ts";
+import { readBatches } from "../cluster/read-batches.ts";
 import { isSordini } from "./requests.ts";
 import { resetOffsets } from "./reset-offsets.ts";
 import { summarizeTopics } from "./topic-summaries.ts";

@@ -30,7 +30,12 @@ import { alterGroupOffsets, findBounds, isCommitted } from "./group-offsets.ts";
 import { listMatchingGroups } from "./groups.ts";
 import { countScheduled } from "./queues/schedules.ts";
 import { alterStartOffsets, readShareGroup } from "./queues/share-groups.ts";
-import { fetchOnce, nothingReceived, type Received, unreadableError } from "./read-batches.ts";
+import {
+  fetchOnce,
+  nothingReceived,
+  type Received,
+  unreadableError,
+} from "../cluster/read-batches.ts";
 import { read } from "./requests.ts";
 import { sendRestored } from "./restore-target.ts";
 

@@ -7,6 +7,7 @@ import { SordiniError } from "../errors.ts";
 import * as is from "../options/option-schemas.ts";
 import { checkTypes, type ConsumerSettings } from "../options/options.ts";
 import type { Preparations } from "../preparation/preparations.ts";
+import type { PreparationWait } from "../preparation/prepared.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { TimeSlice } from "../runtime/time-slice.ts";
@@ -21,6 +22,7 @@ import { moveWarnings } from "./move-warnings.ts";
 import { PositionResets } from "./position-resets.ts";
 import { ProgressReporter } from "./progress-reporter.ts";
 import type { FetchedBatch } from "./record.ts";
+import { CopyChecker } from "./redriven-copies.ts";
 import { type ResolvedOffset, resolveOffset } from "./start.ts";
 
 /** Decides which partitions an iteration reads: either an explicit list or a consumer group. */
@@ -81,9 +83,10 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   readonly #slice: TimeSlice;
   #listener: BatchListener | null = null;
   #fetcher: Fetcher | null = null;
+  #copyChecker: CopyChecker | null = null;
   readonly #partitions = new Map<string, AssignedPartition>();
   #isStarted = false;
-  /** Whether the next batch is waiting for the thread pool or a schema. Later batches wait too. */
+  /** Whether the next batch waits for the thread pool, a schema or originals. Later ones do too. */
   #isBatchPending = false;
   #failure: { readonly reason: unknown } | null = null;
   #isEnded = false;
@@ -292,7 +295,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       // Stop fetching a finished partition, so that deleting its topic cannot fail the iteration.
       if (partition.isFinished) this.#fetcher?.unassign(partition);
       if (batch instanceof Promise) return this.#takenLater(batch, partition);
-      if (batch !== null) return this.#takenWithDecoders(batch, partition);
+      if (batch !== null) return this.#takenWithoutRepeats(batch, partition);
     }
   }
 
@@ -310,7 +313,25 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     const { version } = partition;
     const batch = await decompressing;
     if (batch === null || partition.version !== version) return null;
-    return this.#takenWithDecoders(batch, partition);
+    return this.#takenWithoutRepeats(batch, partition);
+  }
+
+  /** Returns a promise if the batch has redriven copies to compare with their originals. */
+  #takenWithoutRepeats(
+    batch: FetchedBatch,
+    partition: AssignedPartition,
+  ): FetchedBatch | Promise<FetchedBatch | null> {
+    const { settings, offsets } = this.#context;
+    const copies = settings.copyReader ? batch.markedCopies(settings.copyReader) : [];
+    if (copies.length === 0) return this.#takenWithDecoders(batch, partition);
+    this.#copyChecker ??= new CopyChecker({ ...offsets, signal: this.#ending.signal }, settings);
+    const checker = this.#copyChecker;
+    const { topic, topicId } = partition;
+    const source = { topic, topicId, partition: batch.partition, leaderEpoch: batch.leaderEpoch };
+    return this.#prepareBatch(partition, {
+      prepare: ({ signal }) => checker.findRepeats(source, copies, signal),
+      take: (repeats) => this.#takenWithDecoders(batch.without(repeats), partition),
+    });
   }
 
   /** Returns a promise only if the batch has a schema id for which no decoder is prepared. */
@@ -318,36 +339,44 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     batch: FetchedBatch,
     partition: AssignedPartition,
   ): FetchedBatch | Promise<FetchedBatch | null> {
-    const { definition, version } = partition;
+    const { definition } = partition;
     if (!needsDecoders(definition)) return this.#taken(batch, partition);
     const decoders = new BatchDecoders(batch, definition, this.#context.preparations);
     const take = (): FetchedBatch => this.#taken(batch.withDecoders(decoders), partition);
     if (decoders.isComplete) return take();
-    const isObsolete = (): boolean => this.isOver || partition.version !== version;
-    return this.#complete(decoders, { partition, isObsolete }).then(() =>
-      isObsolete() ? null : take(),
-    );
+    return this.#prepareBatch(partition, { prepare: (wait) => decoders.complete(wait), take });
   }
 
-  /** Waits for the registry, until a seek, a pause or a rebalance makes the batch obsolete. */
-  async #complete(
-    decoders: BatchDecoders,
-    { partition, isObsolete }: { partition: AssignedPartition; isObsolete: () => boolean },
-  ): Promise<void> {
+  /**
+   * Waits for what a batch needs, and then takes it. Resolves to null as soon as a seek, a pause or
+   * a rebalance makes the batch obsolete.
+   */
+  async #prepareBatch<Prepared>(
+    partition: AssignedPartition,
+    steps: {
+      prepare(wait: PreparationWait & { readonly signal: AbortSignal }): Promise<Prepared>;
+      take(prepared: Prepared): FetchedBatch | Promise<FetchedBatch | null>;
+    },
+  ): Promise<FetchedBatch | null> {
+    const { version } = partition;
+    const isObsolete = (): boolean => this.isOver || partition.version !== version;
     const runtime = this.#runtime;
     const over = new AbortController();
     const { signal } = over;
     const wait = new Wait(runtime.clock);
     wait.targets = [partition];
     void this.#changes.until(() => signal.aborted || isObsolete()).then(() => over.abort());
+    let prepared: Prepared;
     try {
       const limits = { signal, sinceMs: wait.sinceMs, timeoutMs: Infinity };
-      await this.#waits.during(wait, decoders.complete({ runtime, wait, ...limits }));
+      prepared = await this.#waits.during(wait, steps.prepare({ runtime, wait, ...limits }));
     } catch (error) {
       if (!isObsolete()) throw error;
+      return null;
     } finally {
       over.abort();
     }
+    return isObsolete() ? null : steps.take(prepared);
   }
 
   /** Awaits a pending batch. It is null if a seek discarded it in the meantime. */

@@ -136,7 +136,6 @@ export class Chunk {
       header,
       partitionCount: this.#options.partitionCount,
       firstOffset,
-      copyReader,
       originalsFrom: Math.max(result.logStartOffset, partition.readFrom, firstRead),
       highWatermark: result.highWatermark,
       lastStableOffset: result.lastStableOffset,

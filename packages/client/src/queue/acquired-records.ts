@@ -1,24 +1,15 @@
-import { MalformedError, recordBatchBytesMax } from "@sordini/base";
-import { nodeCompression } from "@sordini/compression";
-import { systemCrc32c } from "@sordini/compression/crc";
-import {
-  batchOverheadBytes,
-  isBatchIntact,
-  iterateBatches,
-  type LocatedBatch,
-  recordBytesOf,
-  RecordView,
-} from "@sordini/records";
+import { recordBatchBytesMax } from "@sordini/base";
+import { iterateBatches, RecordView } from "@sordini/records";
 import { listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { BatchDecoders, needsDecoders } from "../consumer/batch-decoders.ts";
+import { decompressBatch } from "../consumer/decompress-batch.ts";
 import {
   FetchedRecord,
   recordReaderOf,
   type RecordSource,
   toCorruptError,
 } from "../consumer/record.ts";
-import { originalOfForeignCopy } from "../consumer/redriven-copies.ts";
-import { decompressOffLoop, isForOffLoop } from "../runtime/off-loop.ts";
+import { type CopyChecker, type MarkedCopy, markedCopyOf } from "../consumer/redriven-copies.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { Wait, WaitReporter } from "../retries/wait-reporter.ts";
 import type { QueueContext } from "./context.ts";
@@ -35,10 +26,11 @@ type Context = QueueContext & { readonly signal: AbortSignal };
 export async function readAcquired(
   context: Context,
   locks: readonly Lock[],
-  bytes: Uint8Array,
+  { bytes, checker }: { readonly bytes: Uint8Array; readonly checker: CopyChecker },
 ): Promise<FetchedJob[]> {
   const { topicPartition } = (locks[0] as Lock).owner;
-  const partitionCount = context.metadata.topic(topicPartition.topic)?.partitions.length;
+  const known = context.metadata.topic(topicPartition.topic);
+  const partitionCount = known?.partitions.length;
   const shared = { topicPartition, partitionCount, definition: context.topic, isJob: true };
   const records: FetchedJob[] = [];
   let index = 0;
@@ -51,22 +43,29 @@ export async function readAcquired(
     const { header } = batch;
     if (firstAcquiredFrom(header.baseOffset) >= header.nextOffset || header.isControl) continue;
     let source: RecordSource = { ...shared, header };
-    const views: RecordView[] = [];
+    let views: RecordView[] = [];
+    const copies: MarkedCopy[] = [];
     try {
-      const plain = decompress(bytes, batch);
+      const plain = decompressBatch(bytes, batch, recordBatchBytesMax);
       const reader = recordReaderOf(plain instanceof Promise ? await plain : plain);
       for (let left = header.recordCount; left > 0 && index < locks.length; left--) {
         const view = new RecordView(reader, header);
         if (firstAcquiredFrom(view.offset) !== view.offset) continue;
-        const original = originalOfForeignCopy(view, topicPartition, context);
-        if (original !== null) {
-          logStart ??= await findLogStart(context, topicPartition);
-          if (original >= logStart) continue;
-        }
+        const copy = markedCopyOf(view, topicPartition, context);
+        if (copy !== null) copies.push(copy);
         views.push(view);
       }
     } catch (error) {
       throw toCorruptError(source, error);
+    }
+    if (copies.length > 0) {
+      const start = (logStart ??= await findLogStart(context, topicPartition));
+      const repeats = await checker.findRepeats(
+        { ...topicPartition, topicId: known?.topicId, leaderEpoch: header.leaderEpoch },
+        copies.filter(({ originalOffset }) => originalOffset >= start),
+        context.signal,
+      );
+      views = views.filter(({ offset }) => !repeats.has(offset));
     }
     if (needsDecoders(context.topic)) source = await withDecoders(context, source, views);
     for (const view of views) records.push(new FetchedJob(view, source));
@@ -83,18 +82,6 @@ async function findLogStart(context: Context, topicPartition: TopicPartition): P
     return null;
   });
   return found?.offset ?? Infinity;
-}
-
-function decompress(bytes: Uint8Array, batch: LocatedBatch): Uint8Array | Promise<Uint8Array> {
-  const { position, header } = batch;
-  if (!isBatchIntact(bytes, position, systemCrc32c)) {
-    throw new MalformedError("the CRC-32C does not match");
-  }
-  const bytesMax = recordBatchBytesMax;
-  const block = bytes.subarray(position + batchOverheadBytes, position + header.sizeBytes);
-  const codec = header.compression;
-  if (isForOffLoop(codec, block)) return decompressOffLoop(codec, { bytes: block, bytesMax });
-  return recordBytesOf(bytes, batch, { compression: nodeCompression, bytesMax });
 }
 
 async function withDecoders(

@@ -90,7 +90,7 @@ export class FailedJobs {
       signal.throwIfAborted();
       const producer = (this.#producer ??= newProducer(deadLetterOptions));
       try {
-        const reason = { group, error, attempts };
+        const reason = { group, error, attempts, runtime };
         await sendDeadLetter(record, reason, (letter) =>
           producer.send(topic, { ...letter, headers: [...added, ...letter.headers] }),
         );

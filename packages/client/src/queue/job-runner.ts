@@ -1,5 +1,6 @@
-import { Fifo, type Millis } from "@sordini/base";
+import { Fifo, type Millis, recordBatchBytesMax } from "@sordini/base";
 import type { FetchedRecord } from "../consumer/record.ts";
+import { CopyChecker } from "../consumer/redriven-copies.ts";
 import { NonRetriableError, SordiniError } from "../errors.ts";
 import { Notifier } from "../retries/notifier.ts";
 import { Dispatcher, traced } from "../run/dispatcher.ts";
@@ -41,7 +42,8 @@ const surplusWaitMs = 50;
 export class JobRunner {
   readonly #options: JobRunnerOptions;
   readonly #failedJobs: FailedJobs;
-  /** The locks whose records are being decompressed or wait for their schemas. */
+  readonly #copyChecker: CopyChecker;
+  /** The locks whose records are being decompressed, or wait for schemas or originals. */
   readonly #reading = new Set<readonly Lock[]>();
   readonly #waiting = new Fifo<Attempt>();
   /** The attempts that hold a slot. */
@@ -65,6 +67,10 @@ export class JobRunner {
   constructor(options: JobRunnerOptions) {
     this.#options = options;
     this.#failedJobs = new FailedJobs(options);
+    this.#copyChecker = new CopyChecker(options.context, {
+      isolation: "read_committed",
+      maxDecompressedBytes: recordBatchBytesMax,
+    });
     const { runtime } = options.context;
     const { rateLimit, maxProcessingMs: timeoutMs } = options.settings;
     const onChange = (): void => {
@@ -120,7 +126,7 @@ export class JobRunner {
     const { context, onFailed, onChange } = this.#options;
     this.#reading.add(locks);
     try {
-      const records = await readAcquired(context, locks, bytes);
+      const records = await readAcquired(context, locks, { bytes, checker: this.#copyChecker });
       const { clock } = context.runtime;
       const { owner, sinceMs } = locks[0] as Lock;
       // If the event loop was blocked while the response waited, other workers may have the jobs.

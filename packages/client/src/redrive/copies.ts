@@ -1,13 +1,15 @@
-import { BoundedMap } from "@sordini/base";
-import { checksumOf, encodeRedriveMark, type RedriveMark, redriveMarkHeader } from "@sordini/model";
+import { BoundedMap, recordBatchBytesMax } from "@sordini/base";
+import { checksumOf, encodeRedriveMark, redriveMarkHeader } from "@sordini/model";
+import { Originals } from "../consumer/originals.ts";
 import { isDenial, isUnknownTopic, SordiniError } from "../errors.ts";
 import { keepsMarkKey } from "../producer/content.ts";
 import type { Admin } from "../types/admin.ts";
+import type { BatchPosition } from "../types/batch-admin.ts";
 import type { RedriveSource } from "../types/redrive.ts";
 import { type Origin, originalOf, recipientOf, type StoredLetter } from "./origin.ts";
-import { Originals } from "./originals.ts";
+import { referenceOf, withOriginal } from "./references.ts";
 
-type CopyOptions = Pick<RedriveSource, "to" | "allGroups" | "maxDecompressedBytes">;
+type CopyOptions = Omit<RedriveSource, "topic">;
 
 interface TopicFacts {
   readonly isCompacted: boolean;
@@ -27,7 +29,10 @@ export class Copies {
   constructor(admin: Admin, options: CopyOptions) {
     this.#admin = admin;
     this.#options = options;
-    this.#originals = new Originals(admin, options.maxDecompressedBytes);
+    this.#originals = new Originals(
+      (positions, limits) => admin.readBatches(positions, limits),
+      options.maxDecompressedBytes ?? recordBatchBytesMax,
+    );
   }
 
   /** Returns whether a copy would replace newer values in a topic that the user has not chosen. */
@@ -35,27 +40,60 @@ export class Copies {
     return this.#options.to === undefined && (await this.#factsOf(topic)).isCompacted;
   }
 
-  /** Returns the record to send, and the group that it is marked for, or null for all groups. */
+  /**
+   * Returns the letter with its record, which is read from its topic if the letter was too large
+   * for it. Returns null if that record is gone, or the user has chosen another destination.
+   */
+  async complete(letter: StoredLetter): Promise<StoredLetter | null> {
+    const reference = referenceOf(letter);
+    if (reference === null) return letter;
+    const { to = reference.topic, skippedTopics } = this.#options;
+    if (skippedTopics?.includes(reference.topic)) return letter;
+    // A forged letter could otherwise copy a record to a topic that its author may read.
+    if (to !== reference.topic || !(await this.#isStable(reference))) return null;
+    const original = await this.#originals.find(reference);
+    return original && checksumOf(original) === reference.checksum
+      ? withOriginal(letter, original)
+      : null;
+  }
+
+  /**
+   * Returns the record to send, and the group that it is marked for, or null for all groups.
+   * `mismatch` says why the letter is unmatched, and is null if it matches or need not match.
+   */
   async make(letter: StoredLetter, destination: Origin) {
     const { topic, partition: named = -1 } = destination;
     const original = originalOf(letter, topic);
     const end = named < 0 ? undefined : (await this.#factsOf(topic)).ends.get(named);
     // The topic may have been recreated with fewer partitions. The key then selects one.
     const record = { ...original, partition: end === undefined ? undefined : named };
-    const { to, allGroups = false } = this.#options;
-    const recipient = to !== undefined || allGroups ? null : recipientOf(letter);
-    if (recipient === null || end === undefined) return { record, group: null };
-    const mark = { ...recipient, topic, partition: named, checksum: checksumOf(original) };
-    if (!(await this.#hasOriginal(mark, end))) return { record, group: null };
-    const headers = [[redriveMarkHeader, encodeRedriveMark(mark)] as const, ...original.headers];
-    return { record: { ...record, headers, [keepsMarkKey]: true }, group: mark.group };
+    const { to, allGroups = false, unmatched } = this.#options;
+    const unmarked = (mismatch: string | null) => ({ record, group: null, mismatch });
+    if (to !== undefined || (allGroups && unmatched !== "skip")) return unmarked(null);
+    const recipient = recipientOf(letter);
+    if (recipient === null) return unmarked("does not say which group has failed it, and where");
+    const position = { topic, partition: named, offset: recipient.offset };
+    const isStable = end !== undefined && (await this.#isStable(position));
+    if (!isStable || !(await this.#originals.equals(position, original))) {
+      return unmarked(
+        `does not match offset ${recipient.offset} of its topic, because that record differs, ` +
+          "is gone or may not be read",
+      );
+    }
+    if (allGroups) return unmarked(null);
+    const mark = encodeRedriveMark({ ...recipient, ...position, checksum: checksumOf(original) });
+    const headers = [[redriveMarkHeader, mark] as const, ...original.headers];
+    const marked = { ...record, headers, [keepsMarkKey]: true };
+    return { record: marked, group: recipient.group, mismatch: null };
   }
 
-  async #hasOriginal(mark: RedriveMark, knownEnd: number): Promise<boolean> {
+  /** Returns whether an offset is below its partition's last stable offset. */
+  async #isStable({ topic, partition, offset }: BatchPosition): Promise<boolean> {
+    const isBelow = ({ ends }: TopicFacts) => offset < (ends.get(partition) ?? 0);
+    if (isBelow(await this.#factsOf(topic))) return true;
     // The record may have been written and have failed since the end was looked up.
-    if (mark.offset >= knownEnd) this.#topics.delete(mark.topic);
-    const { ends } = await this.#factsOf(mark.topic);
-    return mark.offset < (ends.get(mark.partition) ?? 0) && this.#originals.has(mark);
+    this.#topics.delete(topic);
+    return isBelow(await this.#factsOf(topic));
   }
 
   async #factsOf(topic: string): Promise<TopicFacts> {

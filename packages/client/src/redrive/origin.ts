@@ -94,7 +94,7 @@ export function destinationOf(
   letter: Letter,
   { to, skippedTopics }: Pick<RedriveSource, "to" | "skippedTopics">,
 ): Origin | null {
-  // A dead letter that only refers to its record, without a copy of it, cannot be sent back.
+  // A dead letter that only refers to its record is never sent as it is. See `Copies.complete`.
   if (letter.headers.has(`${deadLetterPrefix}omitted`)) return null;
   const isEmpty = letter.rawKey === null && letter.rawValue === null;
   const isFromBroker = letter.headers.has("__dlq.errors.topic");
@@ -164,7 +164,12 @@ function findConvention(letter: Pick<ConsumedRecord, "topic" | "headers">) {
 
 /** Returns the headers that the record had before it became a dead letter. */
 export function originalHeaders({ headers }: Pick<ConsumedRecord, "headers">) {
-  return [...headers].filter(([name]) => !failurePrefixes.some((each) => name.startsWith(each)));
+  return [...headers].filter(([name]) => !isFailureHeader(name));
+}
+
+/** Returns whether a header is one that a framework adds to its dead letters. */
+export function isFailureHeader(name: string): boolean {
+  return failurePrefixes.some((prefix) => name.startsWith(prefix));
 }
 
 /**

@@ -3,10 +3,12 @@ import { cliFlags } from "@sordini/base/commands";
 import { copyReaderOption, redriveGroupOf } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
 import { SordiniError } from "../errors.ts";
-import { checkArray, invalid } from "../options/options.ts";
+import * as is from "../options/option-schemas.ts";
+import { checkArray, checkTypes, invalid } from "../options/options.ts";
 import type { ClientApi } from "../types/client.ts";
 import type { ConsumedRecord, ConsumerOptions } from "../types/consumer.ts";
 import type { TransactionalHandler } from "../types/group.ts";
+import type { OutgoingRecord } from "../types/producer.ts";
 import type { RedriveOptions, RedriveSource, RedriveSummary } from "../types/redrive.ts";
 import { Copies } from "./copies.ts";
 import { HandledLetters } from "./dead-jobs.ts";
@@ -18,7 +20,8 @@ const destinationsMax = 1_000;
 /**
  * Counts the dead letters that `redrive` would send now, and changes nothing. It needs Read on the
  * dead-letter topic and Describe on the group `TOPIC.sordini-redrive`. It rejects like an `Admin`
- * call, and with `POLICY_VIOLATION` if the dead letters name too many topics or a compacted one.
+ * call, and with `POLICY_VIOLATION` if the dead letters name too many topics or a compacted one, or
+ * refer to a record that is gone. It does not stop at an unmatched letter, but counts it.
  */
 export async function planRedrive(
   client: ClientApi,
@@ -44,9 +47,7 @@ export async function planRedrive(
     if (until?.aborted === true) return tally.summary({ isComplete: false });
     await options.onRecord?.(letter);
     if (await handled.has(letter)) continue;
-    const destination = destinationOf(letter, options);
-    const copy = destination && (await copyOf(copies, letter, destination));
-    tally.add(letter, destination && { topic: destination.topic, group: copy?.group ?? null });
+    tally.add(letter, await decide(letter, copies, options));
   }
   return tally.summary({ isComplete: true });
 }
@@ -59,8 +60,9 @@ export async function planRedrive(
  * leaves out the jobs of a queue that have been retried or removed one by one.
  *
  * A copy is for the group that has failed its record. The SDK's other groups, queues and Streams
- * apps pass over it if they have had the original. Every group gets it with `allGroups` or `to`, if
- * the letter names no group, or if the original is no longer in the topic.
+ * apps pass over it if it equals an original that they have had. The call stops at an unmatched
+ * letter, whose copy would reach every group, unless `unmatched`, `allGroups` or `to` is set. If a
+ * letter was too large to hold its record, the call reads that from the original topic.
  *
  * The copies are committed in transactions together with the offsets of the group
  * `TOPIC.sordini-redrive`. A later call therefore sends only what no earlier call has sent, even if
@@ -69,11 +71,12 @@ export async function planRedrive(
  *
  * Any producer to the dead-letter topic can forge headers, so the call is refused unless
  * `allowedTopics` or `to` names the destinations. It rejects with `INVALID_CONFIG` if they are
- * missing or internal, with `POLICY_VIOLATION` for a dead letter of any other topic, or of a
- * compacted topic without `to`, and otherwise like a transactional `Consumer.run`.
+ * missing or internal. It rejects with `POLICY_VIOLATION` for a dead letter of any other topic, of
+ * a compacted topic without `to`, or that is unmatched, and otherwise like a transactional
+ * `Consumer.run`.
  *
  * It needs Read on the topic and the group, and Write on the destinations and on the transactional
- * id, which equals the group id. Without Read on a destination, its copies are for all groups.
+ * id, which equals the group id. Without Read on a destination, its letters are unmatched.
  * Without DescribeConfigs on it, the call cannot tell that it is compacted.
  *
  * @example await redrive(client, { topic: "emails-failed", allowedTopics: ["emails"] });
@@ -96,12 +99,14 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
     }
     await options.onRecord?.(letter);
     if (await handled.has(letter)) return;
-    const destination = destinationOf(letter, options);
-    if (destination === null) return tally.add(letter, null);
-    if (!allowedTopics.includes(destination.topic)) throw notAllowed(letter, destination);
-    const { record, group: recipient } = await copyOf(copies, letter, destination);
-    tally.add(letter, { topic: destination.topic, group: recipient });
-    tx.send(destination.topic, record);
+    const decision = await decide(letter, copies, options);
+    const { copy, mismatch } = decision;
+    if (copy !== null) {
+      if (!allowedTopics.includes(copy.topic)) throw notAllowed(letter, copy);
+      if (mismatch !== null && options.unmatched !== "allGroups") throw tooWide(letter, mismatch);
+      tx.send(copy.topic, copy.record);
+    }
+    tally.add(letter, decision);
   };
   // A dead letter may fit its topic's size limit only when it is compressed.
   await consumer.run(topic, send, {
@@ -142,36 +147,78 @@ function consumerOptions({ topic, maxDecompressedBytes }: RedriveSource): Consum
   };
 }
 
-async function copyOf(copies: Copies, letter: ConsumedRecord, destination: Origin) {
-  if (!(await copies.isRefused(destination))) return copies.make(letter, destination);
+/** What a redrive does with one dead letter. */
+interface Decision {
+  /** Null if the letter is skipped. `group` is null if the copy is for all groups. */
+  readonly copy: {
+    readonly topic: string;
+    readonly group: string | null;
+    readonly record: OutgoingRecord;
+  } | null;
+  /** Why the letter is unmatched, or null if it is not. */
+  readonly mismatch: string | null;
+}
+
+async function decide(
+  stored: ConsumedRecord,
+  copies: Copies,
+  options: RedriveSource,
+): Promise<Decision> {
+  const skipsUnmatched = options.unmatched === "skip";
+  const letter = await copies.complete(stored);
+  if (letter === null) {
+    if (!skipsUnmatched) throw lacksRecord(stored);
+    return { copy: null, mismatch: "lacks its record" };
+  }
+  const destination = destinationOf(letter, options);
+  if (destination === null) return { copy: null, mismatch: null };
+  if (await copies.isRefused(destination)) throw toCompacted(stored, destination);
+  const { record, group, mismatch } = await copies.make(letter, destination);
+  if (mismatch !== null && skipsUnmatched) return { copy: null, mismatch };
+  return { copy: { topic: destination.topic, group, record }, mismatch };
+}
+
+const skipAdvice =
+  `To skip such letters for good, add ${cliFlags({ "skip-unmatched": true })} ` +
+  '(unmatched: "skip" in the SDK).';
+
+function tooWide(letter: ConsumedRecord, mismatch: string): SordiniError {
+  return refusal(
+    letter,
+    `${mismatch}, so its copy would reach every group. To allow that for such letters, add ` +
+      `${cliFlags({ yes: true })} (unmatched: "allGroups" in the SDK). ${skipAdvice}`,
+  );
+}
+
+function lacksRecord(letter: ConsumedRecord): SordiniError {
+  return refusal(
+    letter,
+    "was too large to hold its record. Such a record can only return to its own topic, so it " +
+      `must still be there, you need Read on it, and --to may name no other. ${skipAdvice}`,
+  );
+}
+
+function toCompacted(letter: ConsumedRecord, destination: Origin): SordiniError {
   const problem =
     `belongs to the compacted topic "${destination.topic}", where a copy would replace the newer ` +
     "value of its key, or bring back a deleted key. With --to (to in the SDK), all letters go to " +
     "one topic of your choice, which may be this one if you accept that.";
-  throw refusal(letter, destination, problem);
+  return refusal(letter, `${problem} ${skipTopicAdvice(destination.topic)}`);
 }
 
-function notAllowed(letter: ConsumedRecord, to: Origin): SordiniError {
-  const problem = `belongs to topic "${to.topic}", which was not allowed.`;
-  return refusal(letter, to, `${problem} Allow that topic if you expect it.`);
+function notAllowed(letter: ConsumedRecord, { topic }: Pick<Origin, "topic">): SordiniError {
+  const problem = `belongs to topic "${topic}", which was not allowed.`;
+  return refusal(letter, `${problem} Allow that topic if you expect it. ${skipTopicAdvice(topic)}`);
 }
 
-function refusal(
-  { topic, partition, offset }: ConsumedRecord,
-  to: Origin,
-  problem: string,
-): SordiniError {
-  const message =
-    `The dead letter at offset ${offset} of ${topic}-${partition} ${problem} ` +
-    `To skip that topic's letters for good, add ${cliFlags({ skip: to.topic })} ` +
-    "(skippedTopics in the SDK).";
+function skipTopicAdvice(skip: string): string {
+  const flags = cliFlags({ skip });
+  return `To skip that topic's letters for good, add ${flags} (skippedTopics in the SDK).`;
+}
+
+function refusal({ topic, partition, offset }: ConsumedRecord, problem: string): SordiniError {
+  const message = `The dead letter at offset ${offset} of ${topic}-${partition} ${problem}`;
   return new SordiniError("POLICY_VIOLATION", message, { topic, partition });
-}
-
-/** The topic of a copy, and its group, or null if it is for all groups. */
-interface Target {
-  readonly topic: string;
-  readonly group: string | null;
 }
 
 /** Counts dead letters by destination. */
@@ -183,20 +230,27 @@ class Tally {
   /** The last counted offset of each partition. An aborted transaction repeats its records. */
   readonly #lastOffsets = new Map<number, number>();
   #skipped = 0;
+  #unmatched = 0;
 
-  constructor({ topic, to, skippedTopics }: RedriveSource) {
+  constructor({ topic, to, skippedTopics, unmatched }: RedriveSource) {
+    checkTypes({ unmatched }, { unmatched: is.oneOf(["allGroups", "skip"]) });
     if (skippedTopics !== undefined) checkArray(skippedTopics, "topics to skip");
     if (to === topic) throw invalid(`Cannot redrive the topic "${topic}" to itself`);
     if (to !== undefined) refuseInternal(to);
     this.group = redriveGroupOf(topic);
   }
 
-  add({ topic, partition, offset }: ConsumedRecord, destination: Target | null): void {
+  add(
+    { topic, partition, offset }: ConsumedRecord,
+    { copy: destination, mismatch }: Decision,
+  ): void {
     if (offset <= (this.#lastOffsets.get(partition) ?? -1)) return;
     this.#lastOffsets.set(partition, offset);
-    if (destination === null) this.#skipped++;
-    else this.#counts.set(destination.topic, (this.#counts.get(destination.topic) ?? 0) + 1);
-    if (destination?.group) {
+    if (mismatch !== null) this.#unmatched++;
+    else if (destination === null) this.#skipped++;
+    if (destination === null) return;
+    this.#counts.set(destination.topic, (this.#counts.get(destination.topic) ?? 0) + 1);
+    if (destination.group !== null) {
       const key = `${destination.topic} ${destination.group}`;
       const count = (this.#groups.get(key)?.count ?? 0) + 1;
       this.#groups.set(key, { group: destination.group, topic: destination.topic, count });
@@ -211,6 +265,7 @@ class Tally {
       .sort()
       .map((topic) => ({ topic, count: this.#counts.get(topic) ?? 0 }));
     const groups = [...this.#groups].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, each]) => each);
-    return { group: this.group, destinations, groups, skipped: this.#skipped, isComplete };
+    const counts = { skipped: this.#skipped, unmatched: this.#unmatched };
+    return { group: this.group, destinations, groups, ...counts, isComplete };
   }
 }

@@ -1,5 +1,15 @@
 import { inspect } from "node:util";
-import { deadLetterHeaders, deadLetterPrefix, describeError } from "@sordini/model";
+import {
+  deadLetterHeaders,
+  deadLetterPrefix,
+  describeError,
+  type LetterContent,
+  type LetterForm,
+  letterForms,
+  letterInForm,
+  recordIdOf,
+  referenceWarning,
+} from "@sordini/model";
 import { retryCall, type RetryPolicy } from "../retries/backoff.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
@@ -22,10 +32,6 @@ export interface HandlerFailure {
   readonly attempts: number;
 }
 
-interface LetterForm {
-  readonly omitsStack?: boolean;
-}
-
 /**
  * Dead letters are compressed because the original record may have fit the size limit only when
  * compressed. The codec is gzip because every client can read it.
@@ -46,17 +52,19 @@ export function deadLetterOf(
   return buildLetter(record, reason);
 }
 
-/** Sends a record's dead letter. If that is too large, it is sent again without its stack. */
+/** Sends a record's dead letter in the first of the `letterForms` that is not too large. */
 export async function sendDeadLetter(
   record: ConsumedRecord<unknown, unknown>,
-  reason: DeadLetterReason,
-  send: (letter: ReturnType<typeof buildLetter>) => Promise<unknown>,
+  reason: DeadLetterReason & { readonly runtime: Runtime },
+  send: (letter: LetterContent) => Promise<unknown>,
 ): Promise<void> {
-  try {
-    await send(buildLetter(record, reason));
-  } catch (error) {
-    if (!isTooLarge(error)) throw error;
-    await send(buildLetter(record, { ...reason, omitsStack: true }));
+  for (const form of letterForms) {
+    try {
+      await send(letterOf(record, reason, form));
+      return;
+    } catch (error) {
+      if (!isTooLarge(error) || form === "reference") throw error;
+    }
   }
 }
 
@@ -66,14 +74,28 @@ export function isTooLarge(error: unknown): boolean {
   return code === "MESSAGE_TOO_LARGE" || code === "RECORD_LIST_TOO_LARGE";
 }
 
+function letterOf(
+  record: ConsumedRecord<unknown, unknown>,
+  reason: DeadLetterReason & { readonly runtime: Runtime },
+  form: LetterForm,
+): LetterContent {
+  if (form === "reference") {
+    const { group, runtime } = reason;
+    const { topic, partition, offset } = record;
+    if (runtime.log) runtime.log.warn({ group, topic, partition, offset }, referenceWarning);
+    else runtime.printWarning?.(`${referenceWarning} (group "${group}", ${recordIdOf(record)})`);
+  }
+  return letterInForm(buildLetter(record, reason), form, recordIdOf(record));
+}
+
 function buildLetter(
   record: ConsumedRecord<unknown, unknown>,
-  { group, error, attempts = 1, omitsStack }: DeadLetterReason & LetterForm,
-) {
+  { group, error, attempts = 1 }: DeadLetterReason,
+): LetterContent {
   const { topic, partition, offset, timestampMs: timestamp } = record;
   const { name, message, stack } = describeError(error, inspect);
-  const details = omitsStack ? { message } : { message, stack };
-  const fields = { topic, partition, offset, timestamp, group, attempts, error: name, ...details };
+  const details = { error: name, message, stack };
+  const fields = { topic, partition, offset, timestamp, group, attempts, ...details };
   const texts = Object.entries(fields).map(([field, detail]) => [field, String(detail)] as const);
   const added = deadLetterHeaders(Object.fromEntries(texts));
   // If the record was already a dead letter, replace the headers of its earlier failure.
@@ -101,14 +123,16 @@ export class DeadLetters {
   /** Resolves once the dead letter is acknowledged. */
   async send(producer: Producer, record: FetchedRecord, failure: HandlerFailure): Promise<void> {
     const { topic, partition, offset } = record;
-    const reason = { group: this.#options.groupId, ...failure };
+    const { groupId: group, runtime } = this.#options;
+    const reason = { group, runtime, ...failure };
     const sent = sendDeadLetter(record, reason, (each) => this.#sendWithRetries(producer, each));
     await this.#explained(`did not accept offset ${offset} of ${topic}-${partition}`, sent);
   }
 
   /** Returns a copy of the record with headers that describe its origin and its failure. */
-  letterFor(record: FetchedRecord, failure: HandlerFailure & LetterForm): OutgoingRecord {
-    return buildLetter(record, { group: this.#options.groupId, ...failure });
+  letterFor(record: FetchedRecord, failure: HandlerFailure, form: LetterForm): OutgoingRecord {
+    const { groupId: group, runtime } = this.#options;
+    return letterOf(record, { group, runtime, ...failure }, form);
   }
 
   /** Closing the producer ends the retries, because CLIENT_CLOSED is fatal. */

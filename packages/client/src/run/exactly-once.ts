@@ -108,10 +108,8 @@ export class ExactlyOnce implements Processor<Output>, Commits {
     if (deadLetters === null) throw failure.error;
     const tx = new Outbox(cluster.runtime.clock, producer.transactionalId);
     const ownership = this.membership.ownerships.find(record);
-    const omitsStack =
-      ownership !== undefined &&
-      this.#refusals.hasOversizedLetter({ ownership, offset: record.offset });
-    tx.send(deadLetters.topic, deadLetters.letterFor(record, { ...failure, omitsStack }));
+    const form = ownership && this.#refusals.letterFormOf({ ownership, offset: record.offset });
+    tx.send(deadLetters.topic, deadLetters.letterFor(record, failure, form ?? "whole"));
     return { records: Outbox.close(tx), isDeadLetter: true };
   }
 

@@ -1,3 +1,4 @@
+import { type LetterForm, letterForms } from "@sordini/model";
 import type { Metadata } from "../cluster/metadata.ts";
 import { isUnknownTopic, NonRetriableError, SerializationError, SordiniError } from "../errors.ts";
 import type { Ownership } from "../group/ownership.ts";
@@ -21,8 +22,8 @@ export class Refusals {
   readonly #metadata: Metadata;
   /** The error of each refused record, by offset. */
   readonly #errors = new WeakMap<Ownership, Map<number, SordiniError>>();
-  /** The offsets of the records whose dead letters were too large with their stacks. */
-  readonly #oversized = new WeakMap<Ownership, Set<number>>();
+  /** The form to try next for each record whose dead letter was too large, by offset. */
+  readonly #oversized = new WeakMap<Ownership, Map<number, LetterForm>>();
   /** The first send that reported the latest failure. The later ones were discarded with it. */
   #first: { readonly failure: unknown; readonly input: Input } | null = null;
 
@@ -44,9 +45,10 @@ export class Refusals {
     const { cause } = failure;
     if (input === null || !(cause instanceof SordiniError)) return false;
     if (input.isDeadLetter) {
-      if (!isTooLarge(cause) || this.hasOversizedLetter(input)) return false;
-      const offsets = this.#oversized.get(input.ownership) ?? new Set<number>();
-      this.#oversized.set(input.ownership, offsets.add(input.offset));
+      const next = letterForms[letterForms.indexOf(this.letterFormOf(input)) + 1];
+      if (!isTooLarge(cause) || next === undefined) return false;
+      const forms = this.#oversized.get(input.ownership) ?? new Map<number, LetterForm>();
+      this.#oversized.set(input.ownership, forms.set(input.offset, next));
       return true;
     }
     // With `useLatest`, a serde may refuse a record when it adds the schema id.
@@ -79,9 +81,9 @@ export class Refusals {
     throw new NonRetriableError(message, { cause });
   }
 
-  /** Returns whether the record's dead letter must omit its stack. */
-  hasOversizedLetter({ ownership, offset }: Input): boolean {
-    return this.#oversized.get(ownership)?.has(offset) === true;
+  /** Returns the first form of the record's dead letter that has not been too large. */
+  letterFormOf({ ownership, offset }: Input): LetterForm {
+    return this.#oversized.get(ownership)?.get(offset) ?? "whole";
   }
 
   /** Forgets the records below the ownership's committed offset. */

@@ -154,7 +154,8 @@ export interface RunOptions {
    *
    * Dead letters keep their key, value and headers. They gain headers with the prefix
    * `sordini.dead-letter.`: `topic`, `partition`, `offset`, `timestamp`, `group`, `attempts`,
-   * `error`, `message` and `stack`, which includes the causes.
+   * `error`, `message` and `stack`, which includes the causes. A letter that is too large for its
+   * topic loses its stack, and then holds only a reference to its record.
    */
   readonly deadLetter?: Topic;
   /**

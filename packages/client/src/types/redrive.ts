@@ -11,6 +11,14 @@ export interface RedriveSource {
   readonly to?: string | undefined;
   /** Lets every group get the copies. By default, each is for the group that has failed it. */
   readonly allGroups?: boolean | undefined;
+  /**
+   * What happens to a letter whose copy cannot be limited to one group, because it names none, or
+   * because its original differs, is gone or may not be read. `"allGroups"` lets every group get
+   * it, and `"skip"` skips it for good. By default, the redrive stops there. A letter that lacks
+   * its record, and cannot get it from the original topic, can only be skipped. With `to`, no other
+   * letter is unmatched.
+   */
+  readonly unmatched?: "allGroups" | "skip" | undefined;
   /** Skips the dead letters whose headers name one of these topics. No later call sends them. */
   readonly skippedTopics?: readonly string[] | undefined;
   /** The maximum size of a batch after decompression. Default: 128 MiB. */
@@ -53,6 +61,8 @@ export interface RedriveSummary {
   }[];
   /** The number of records that name no origin, an internal topic or one of `skippedTopics`. */
   readonly skipped: number;
+  /** The number of unmatched letters. `destinations` includes them unless they are skipped. */
+  readonly unmatched: number;
   /** @internal False if `until` ended the call, so that more dead letters may be left. */
   readonly isComplete: boolean;
 }

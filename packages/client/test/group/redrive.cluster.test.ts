@@ -1,13 +1,19 @@
 import { startCluster } from "@sordini/compat/test-cluster";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { checksumOf, encodeRedriveMark, redriveMarkHeader } from "@sordini/model";
+import { apis } from "@sordini/wire";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { Connections } from "../../src/cluster/connections.ts";
+import { Originals } from "../../src/consumer/originals.ts";
 import {
   Client,
   type ConsumerOptions,
   deadLetterOf,
   planRedrive,
   redrive,
+  SordiniError,
   string,
 } from "../../src/index.ts";
+import { keepsMarkKey } from "../../src/producer/content.ts";
 import { collect } from "../consumer/collect.ts";
 import { lacksQueues } from "../queue/support.ts";
 
@@ -61,8 +67,16 @@ async function failOnce(config: Record<string, string> = {}) {
     await expect.poll(isStable).toBe(true);
     return summary;
   };
+  /** Sends a record with a mark for `mailer`, as any client that may write can. */
+  const forge = (content: { key: string; value: string }, offset: number) => {
+    const [key, value] = [Buffer.from(content.key), Buffer.from(content.value)];
+    const original = { topic: name, partition: 0, offset, checksum: checksumOf({ key, value }) };
+    const mark = encodeRedriveMark({ group: `${name}.mailer`, ...original });
+    const record = { key, value, headers: { [redriveMarkHeader]: mark }, [keepsMarkKey]: true };
+    return client.producer().send(name, record);
+  };
   await failLast("mailer");
-  return { name, topic, failed, open, read, failLast, sendBack, endOf };
+  return { forge, name, topic, failed, open, read, failLast, sendBack, endOf };
 }
 
 test("only the group that failed gets a copy, and the others commit past it", async () => {
@@ -102,13 +116,95 @@ test("a group that has not had the original gets the copy", async () => {
   expect(await read("new")).toEqual(["bad"]);
 });
 
-test("a letter whose offset now has another record goes to all groups", async () => {
+test("a letter whose offset now has another record goes to all groups only by choice", async () => {
   const { name, topic, read, sendBack } = await failOnce();
   await client.admin().deleteTopics([name]);
   await client.admin().createTopics([{ name, partitions: 1 }]);
   await client.producer().sendMany(topic, [{ value: "a" }, { value: "b" }]);
-  expect(await sendBack()).toMatchObject({ groups: [] });
+  await expect(sendBack()).rejects.toThrow(/does not match offset 1.*unmatched: "allGroups"/);
+  expect(await read()).toEqual(["a", "b"]);
+  expect(await sendBack({ unmatched: "allGroups" })).toMatchObject({ groups: [], unmatched: 1 });
   expect(await read("ledger")).toEqual(["a", "b", "bad"]);
+});
+
+test.each([
+  ["allGroups", ["ok", "bad", "edited", "anonymous"]],
+  ["skip", ["ok", "bad"]],
+] as const)("unmatched: %s decides only about unmatched letters", async (unmatched, booked) => {
+  const { name, failed, open, read, sendBack } = await failOnce();
+  for (const letter of await collect(open().subscribe(failed), (record) => record)) {
+    const { key, headers } = letter;
+    await client.producer().sendMany(failed, [
+      { key, value: "edited", headers: [...headers] },
+      { key, value: "anonymous", headers: { "sordini.dead-letter.topic": name } },
+    ]);
+  }
+  expect(await planRedrive(client, { topic: failed })).toMatchObject({ unmatched: 2 });
+  await expect(sendBack()).rejects.toMatchObject({ code: "POLICY_VIOLATION" });
+  await expect(sendBack({ unmatched: "all" })).rejects.toThrow('"allGroups"');
+  expect(await sendBack({ unmatched })).toMatchObject({ unmatched: 2, skipped: 0 });
+  expect(await read("ledger")).toEqual(booked);
+  expect(await read("mailer")).toEqual(booked.toSpliced(2, 0, "bad"));
+});
+
+test("a record with a forged mark reaches every group", async () => {
+  const { topic, forge, read } = await failOnce();
+  const tx = await client.producer({ transactionalId: topic.name }).transaction();
+  await tx.send(topic, { key: "k", value: "aborted" });
+  await tx.abort();
+  await forge({ key: "bad", value: "value" }, 1);
+  await forge({ key: "other", value: "bad" }, 1);
+  await forge({ key: "k", value: "aborted" }, 2);
+  await forge({ key: "ok", value: "ok" }, 0.5);
+  await forge({ key: "ok", value: "ok" }, 0);
+  await client.producer().send(topic, { value: "last" });
+  await expect.poll(async () => (await read()).at(-1)).toBe("last");
+  expect(await read("audit")).toEqual(["ok", "bad", "value", "bad", "aborted", "ok", "last"]);
+});
+
+test("a reader gets the copy if it cannot read the original", async () => {
+  const { read, sendBack } = await failOnce();
+  await sendBack();
+  const error = new SordiniError("UNKNOWN_SERVER_ERROR", "The read failed");
+  using find = vi.spyOn(Originals.prototype, "find").mockRejectedValueOnce(error);
+  expect(await read("ledger")).toEqual(["ok", "bad", "bad"]);
+  find.mockRejectedValueOnce(new SordiniError("LEADER_NOT_AVAILABLE", "The leader has moved"));
+  expect(await read("audit")).toEqual(["ok", "bad"]);
+});
+
+test("a seek during a comparison drops its batch, and nothing is committed past it", async () => {
+  const { name, topic, open, sendBack } = await failOnce();
+  await sendBack();
+  await client.producer().send(topic, { value: "last" });
+  using find = vi.spyOn(Originals.prototype, "find").mockReturnValueOnce(new Promise(() => {}));
+  await using consumer = open("ledger");
+  const seen: unknown[] = [];
+  const running = consumer.run(topic, ({ value }) => void seen.push(value));
+  await expect.poll(() => find).toHaveBeenCalled();
+  await expect.poll(() => seen).toEqual(["ok", "bad"]);
+  await consumer.commit();
+  expect(await client.admin().listGroupOffsets(`${name}.ledger`)).toMatchObject([{ offset: 2 }]);
+  await consumer.seek({ topic: name, partition: 0, to: 1 });
+  await running;
+  expect(seen).toEqual(["ok", "bad", "bad", "last"]);
+});
+
+test("thousands of copies share a few reads, and other records need none", async () => {
+  const { name, topic, failed, open, read, sendBack } = await failOnce();
+  const values = Array.from({ length: 3_000 }, (_, index) => ({ value: `${index}` }));
+  await client.producer().sendMany(topic, values);
+  const reason = { group: `${name}.mailer`, error: "down" };
+  const letters = await collect(open().subscribe(topic), (each) => deadLetterOf(each, reason));
+  await client.producer().sendMany(failed, letters);
+  // A consumer's own fetches use a connection of their own, so these read only originals.
+  using requests = vi.spyOn(Connections.prototype, "request");
+  const countReads = () => requests.mock.calls.filter(([, { api }]) => api === apis.fetch).length;
+  expect(await read("before")).toHaveLength(3_002);
+  expect(countReads()).toBe(0);
+  await sendBack();
+  requests.mockClear();
+  expect(await read("ledger")).toHaveLength(3_002);
+  expect(countReads()).toBeOneOf([1, 2, 3]);
 });
 
 test("a copy that is sent on, or that fails again, does not pass on its mark", async () => {
@@ -137,10 +233,10 @@ test("allGroups and to reach every group, and only to may name a compacted topic
   expect(await read("ledger")).toEqual(["ok", "bad", "bad"]);
 });
 
-test.skipIf(lacksQueues)("another queue passes over a copy", async () => {
-  const { name, topic, sendBack } = await failOnce();
+test.skipIf(lacksQueues)("another queue passes over a copy, but not a forged one", async () => {
+  const { name, topic, forge, sendBack } = await failOnce();
   await sendBack();
-  await client.producer().send(topic, { value: "last" });
+  await forge({ key: "bad", value: "last" }, 1);
   for (const [group, expected] of [
     ["ledger", ["ok", "bad", "last"]],
     ["mailer", ["ok", "bad", "bad", "last"]],

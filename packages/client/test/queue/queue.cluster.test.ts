@@ -50,7 +50,7 @@ test("a redrive understands the dead letters of Kafka's brokers", async () => {
   const [origin, letters] = [await createQueue(client, 2), await createQueue(client)];
   const headers = { "__dlq.errors.topic": origin.name, "__dlq.errors.partition": "1" };
   await client.producer().send(letters.topic, { value: 7, headers });
-  await redrive(client, { topic: letters.name, allowedTopics: [origin.name] });
+  await redrive(client, { topic: letters.name, allowedTopics: [origin.name], allGroups: true });
   await using consumer = client.consumer({ from: "earliest" });
   const { value } = await consumer.subscribe(origin.topic)[Symbol.asyncIterator]().next();
   expect(value).toMatchObject({ partition: 1, value: 7, headers: { size: 0 } });

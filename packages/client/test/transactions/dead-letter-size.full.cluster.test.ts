@@ -1,7 +1,9 @@
 import { randomBytes } from "node:crypto";
-import { startCluster } from "@sordini/compat/test-cluster";
-import { expect, test } from "vitest";
-import { Client } from "../../src/index.ts";
+import { isKafka, startCluster } from "@sordini/compat/test-cluster";
+import { describe, expect, test } from "vitest";
+import { Client, type ConsumedRecord, NonRetriableError, redrive } from "../../src/index.ts";
+import { collect } from "../consumer/collect.ts";
+import { lacksQueues } from "../queue/support.ts";
 import { createInput } from "./support.ts";
 
 const toTheEnd = { from: "earliest", stopAtEnd: true } as const;
@@ -31,4 +33,75 @@ test("a dead letter loses its stack only if it does not fit otherwise", async ()
     };
     await expect.poll(findStacks).toEqual([1, 0, 1, 0]);
   }
+});
+
+describe.each(["plain", "transactional", "queue"] as const)("a %s writer", (writer) => {
+  const name = "orders";
+  const deadLetter = "dlq.orders";
+  const source = { topic: deadLetter, allowedTopics: [name] };
+  const contentOf = ({ key, value, headers }: ConsumedRecord) => {
+    return { key: String(key), value: String(value), own: headers.get("own") };
+  };
+
+  /** Fails two records that are too large for the dead-letter topic. */
+  async function failLarge(client: Client, warnings: string[]) {
+    const optIn = writer === "queue" && { "errors.deadletterqueue.group.enable": "true" };
+    const config = { "max.message.bytes": "2000", ...optIn };
+    await client.admin().createTopics([
+      { name, partitions: 1 },
+      { name: deadLetter, partitions: 1, config },
+    ]);
+    const records = ["a", "b"].map((key) => {
+      return { key, value: randomBytes(9_000).toString("base64"), headers: { own: key } };
+    });
+    await client.producer().sendMany(name, records);
+    const read = (topic: string) => collect(client.consumer(toTheEnd).subscribe(topic), contentOf);
+    const fail = () => Promise.reject(new NonRetriableError(randomBytes(700).toString("base64")));
+    const options = { deadLetter, onError() {} };
+    await using consumer = client.consumer({ group: "g", ...toTheEnd });
+    await using queue = client.queue(name, { group: "g" });
+    if (writer === "plain") await consumer.run(name, fail, options);
+    else if (writer === "queue") void queue.run(fail, { ...options, concurrency: 1 });
+    else await consumer.run(name, fail, { ...options, transactionalId: "g" });
+    await expect.poll(() => read(deadLetter), { timeout: 30_000 }).toHaveLength(2);
+    // On Sordini, a broker writes a queue's letters, so its worker cannot warn.
+    const isWarned = warnings.some((each) => each.includes("only a reference to its record"));
+    expect(isWarned).toBe(writer !== "queue" || isKafka);
+    const sent = records.map(({ key, value }) => ({ key, value, own: key }));
+    return { sent, read };
+  }
+
+  test.skipIf(writer === "queue" && lacksQueues)(
+    "refers to a record that does not fit, and a redrive sends only that very record",
+    async () => {
+      await using cluster = await startCluster({ brokers: 1 });
+      const warnings: string[] = [];
+      const warn = (_: object, message: string) => void warnings.push(message);
+      const logger = { debug() {}, info() {}, warn, error() {} };
+      await using client = new Client({ bootstrap: cluster.bootstrap, logger });
+      const admin = client.admin();
+      const { sent, read } = await failLarge(client, warnings);
+      expect(await read(deadLetter)).toEqual([
+        { key: "orders-0@0", value: "" },
+        { key: "orders-0@1", value: "" },
+      ]);
+
+      await admin.createTopics([{ name: "other" }]);
+      const elsewhere = redrive(client, { topic: deadLetter, to: "other" });
+      await expect(elsewhere).rejects.toThrow("only return to its own topic");
+      const groups = [{ group: "g", topic: name, count: 2 }];
+      const summary = await redrive(client, source);
+      expect(summary).toMatchObject({ groups, skipped: 0 });
+      await expect.poll(() => read(name)).toEqual([...sent, ...sent]);
+
+      // The topic now has another record at the first offset, and none at the second.
+      await admin.deleteGroups([summary.group]);
+      await admin.deleteTopics([name]);
+      await admin.createTopics([{ name, partitions: 1 }]);
+      await client.producer().send(name, { key: "a", value: "new" });
+      await expect(redrive(client, { ...source, allGroups: true })).rejects.toThrow('"skip"');
+      const skipping = redrive(client, { ...source, unmatched: "skip" });
+      expect(await skipping).toMatchObject({ destinations: [], unmatched: 2 });
+    },
+  );
 });

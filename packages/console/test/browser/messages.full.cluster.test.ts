@@ -254,6 +254,9 @@ describeConsole("the Messages page", { settings }, (fixture) => {
     const page = await fixture.open("/ui/topics/mail-failed?dialog=redrive&search=origin");
     await page.getByText("Your filter does not apply").waitFor();
     await page.getByText("2 dead letters will go to mail").waitFor();
+    expect(await button(page, "Redrive all").isDisabled()).toBe(true);
+    await page.getByLabel("Send unmatched letters to all groups").check();
+    await page.getByText("2 dead letters will go to mail").waitFor();
     await look(page, "redrive");
     const command = await shownCommand(page);
     await button(page, "Redrive all").click();

@@ -285,9 +285,14 @@ test("Resend marks a copy only in its own partition, and refuses a compacted top
   const headerCountOf = async (changes: object) =>
     (await copyToResend(admin, letter, { topic: "paid", partition: 0, ...changes })).headers.length;
   expect(await headerCountOf({})).toBe(1);
-  for (const changes of [{ allGroups: true }, { partition: 1 }, { topic: "table" }]) {
+  const toAll = { allGroups: true };
+  for (const changes of [toAll, { ...toAll, partition: 1 }, { topic: "table" }]) {
     expect(await headerCountOf(changes)).toBe(0);
   }
+  const tooWide = { failure: { message: expect.stringContaining("choose Send to all groups") } };
+  await expect(headerCountOf({ partition: 1 })).rejects.toMatchObject(tooWide);
+  await admin.deleteRecords([{ topic: "paid", partition: 0, beforeOffset: 1 }]);
+  await expect(headerCountOf({})).rejects.toMatchObject(tooWide);
   await expect(copyToResend(admin, letterOf("table"), { topic: "table" })).rejects.toMatchObject({
     failure: { message: expect.stringContaining("is compacted") },
   });

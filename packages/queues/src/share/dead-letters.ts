@@ -1,12 +1,4 @@
-import {
-  assert,
-  escapedBytesOf,
-  type Failure,
-  failure,
-  isFailure,
-  isRetriable,
-  type Offset,
-} from "@sordini/base";
+import { assert, type Failure, failure, isFailure, isRetriable, type Offset } from "@sordini/base";
 import {
   type ClusterClock,
   type ClusterView,
@@ -19,15 +11,12 @@ import type { PartitionRef } from "@sordini/metadata";
 import {
   deadLetterHeaders,
   deadLetterPrefix,
+  type LetterContent,
   type LetterLog,
   type ProducerIdentity,
+  recordIdOf,
 } from "@sordini/model";
-import {
-  iterateRecords,
-  type RecordContent,
-  recordBytesOf,
-  type RecordView,
-} from "@sordini/records";
+import { iterateRecords, recordBytesOf, type RecordView } from "@sordini/records";
 import { sendIntended } from "../append-once.ts";
 import { deadLetterHeadersMax } from "../limits.ts";
 import type { PartitionLeaders } from "../queue-ports.ts";
@@ -176,18 +165,14 @@ function takeLetters(
       const delivery = pending.get(record.offset);
       if (delivery === undefined) continue;
       pending.delete(record.offset);
-      letters.push({
-        offset: record.offset,
-        content: deadLetterOf({ offset: record.offset, record }, delivery, options),
-      });
+      letters.push(deadLetterOf({ offset: record.offset, record }, delivery, options));
     }
   }
   // Compaction or retention has removed the remaining records.
   for (const [offset, delivery] of pending) {
     if (offset >= end) break;
     pending.delete(offset);
-    const content = deadLetterOf({ offset, record: null }, delivery, options);
-    letters.push({ offset, content, isRecordLost: true });
+    letters.push(deadLetterOf({ offset, record: null }, delivery, options));
   }
   // Every copy of a batch must have the same order, even if compaction runs between two attempts.
   return letters.sort((a, b) => a.offset - b.offset);
@@ -201,7 +186,7 @@ function deadLetterOf(
   { offset, record }: { readonly offset: Offset; readonly record: RecordView | null },
   { deliveryCount, reason }: Death,
   { view, leader, groupId: group, hasCopies }: ReadOptions,
-): RecordContent {
+): DeadLetter {
   const { name: error, message } = reason ?? unknownReason;
   const attempts = String(deliveryCount);
   const origin = {
@@ -211,33 +196,34 @@ function deadLetterOf(
     group,
   };
   const standard = Object.entries({ ...origin, "delivery.count": attempts, message }).map(
-    ([field, value]) => ({ key: kafkaPrefix + field, value }),
+    ([field, value]) => [kafkaPrefix + field, value] as const,
   );
-  if (!hasCopies) return { value: null, headers: standard };
-  if (record === null) {
-    const omitted = { key: `${deadLetterPrefix}omitted`, value: "deleted" };
-    return { value: null, headers: [...standard, omitted] };
+  const id = recordIdOf({ topic: origin.topic, partition: leader.ref.partition, offset });
+  if (!hasCopies || record === null) {
+    const omitted = hasCopies ? deadLetterHeaders({ omitted: "deleted" }) : [];
+    const content = { key: null, value: null, headers: [...standard, ...omitted] };
+    return { offset, id, content, hasCopy: false, isRecordLost: record === null };
   }
   const own = copiedHeadersOf(record);
   const fields = { ...origin, timestamp: String(record.timestamp), attempts, error, message };
   const described = reason?.stack ? { ...fields, stack: reason.stack } : fields;
-  const added = deadLetterHeaders(described).map(([key, value]) => ({ key, value }));
-  return { key: record.key, value: record.value, headers: [...own, ...standard, ...added] };
+  const headers = [...own, ...standard, ...deadLetterHeaders(described)];
+  return { offset, id, content: { key: record.key, value: record.value, headers }, hasCopy: true };
 }
 
 /**
  * Returns the headers to copy into a dead letter, or only their count if they exceed the limits. A
  * small compressed batch can have millions of headers, and parsing them would exhaust the heap.
  */
-function copiedHeadersOf(record: RecordView) {
+function copiedHeadersOf(record: RecordView): LetterContent["headers"] {
   const count = record.readHeaderCount();
   if (count > deadLetterHeadersMax.count || record.headersSizeBytes > deadLetterHeadersMax.bytes) {
-    return [{ key: `${deadLetterPrefix}omitted-headers`, value: String(count) }];
+    return deadLetterHeaders({ "omitted-headers": String(count) });
   }
   return record
     .readHeaders()
     .filter(({ key }) => !isFailureHeader(key))
-    .map(({ key, value }) => ({ key: escapedBytesOf(key) ?? key, value }));
+    .map(({ key, value }) => [key, value]);
 }
 
 /** Returns whether a header describes a failure, and so is not one of the record's own. */
@@ -342,10 +328,9 @@ async function send(
   // This leader has been fenced, or the coordinator has lost writes. The jobs stay pending.
   if (result.baseOffset === null) return null;
   const lost = letters.filter((each) => each.isRecordLost && window.needsDeadLetter(each.offset));
-  for (const [i, { offset, content }] of letters.entries()) {
+  for (const [i, { offset, hasCopy }] of letters.entries()) {
     const letter = { topic, partition, offset: result.baseOffset + i };
-    // Only a letter that copies its record sets a key, even if that is null.
-    window.jobs.onLetterWritten(offset, letter, { hasCopy: "key" in content });
+    window.jobs.onLetterWritten(offset, letter, { hasCopy });
   }
   onFinished(intent.offsets, lost.length);
   return null;

@@ -1,6 +1,13 @@
-import { type Failure, isFailure, type Offset } from "@sordini/base";
+import { escapedBytesOf, type Failure, isFailure, type Offset } from "@sordini/base";
 import type { ClusterClock, LeaderReplica } from "@sordini/broker/feature";
-import { deadLetterStackHeader, type ProducerIdentity } from "@sordini/model";
+import {
+  deadLetterPrefix,
+  type LetterContent,
+  type LetterForm,
+  letterForms,
+  letterInForm,
+  type ProducerIdentity,
+} from "@sordini/model";
 import {
   BatchBuilder,
   type CheckedRecords,
@@ -15,7 +22,11 @@ import type { ChunkReaderOptions } from "./chunk-reader.ts";
 
 export interface DeadLetter {
   readonly offset: Offset;
-  readonly content: RecordContent;
+  /** The result of `recordIdOf`. */
+  readonly id: string;
+  readonly content: LetterContent;
+  /** Whether a redrive can send its record, which it holds or refers to. */
+  readonly hasCopy: boolean;
   readonly isRecordLost?: boolean;
 }
 
@@ -32,13 +43,14 @@ interface BatchHost extends Pick<ChunkReaderOptions, "inspector" | "crc32c"> {
 export function* splitLetters(letters: readonly DeadLetter[], batchBytesMax: number) {
   for (let start = 0, end = 0; start < letters.length; start = end) {
     const builder = new BatchBuilder({ bytesMax: Math.min(shareReadBytesMin, batchBytesMax) });
-    while (end < letters.length && builder.append((letters[end] as DeadLetter).content, 0)) end++;
+    const fits = (letter: DeadLetter) => builder.append(recordOf(letter, "whole"), 0);
+    while (end < letters.length && fits(letters[end] as DeadLetter)) end++;
     end = Math.max(end, start + 1);
     yield letters.slice(start, end);
   }
 }
 
-/** Builds one batch of all the letters. They lose their stacks if it does not fit otherwise. */
+/** Builds one batch of all the letters, in the first of the `letterForms` that fits. */
 export async function buildLetters(
   letters: readonly DeadLetter[],
   rules: BatchRules,
@@ -46,19 +58,30 @@ export async function buildLetters(
 ): Promise<Uint8Array | Failure> {
   const producer = { id: rules.producerId, epoch: rules.producerEpoch, baseSequence: 0 };
   const timestamp = host.clock.wallMs();
-  const build = (contents: readonly RecordContent[]) => {
+  const build = (form: LetterForm) => {
     const builder = new BatchBuilder({ bytesMax: Infinity });
-    for (const content of contents) builder.append(content, timestamp);
+    for (const letter of letters) builder.append(recordOf(letter, form), timestamp);
     return compressToFit(builder.build({ crc32c: host.crc32c, producer }), rules, host);
   };
-  const batch = await build(letters.map(({ content }) => content));
-  const isTooLarge = isFailure<Uint8Array>(batch) && batch.error === "MESSAGE_TOO_LARGE";
-  return isTooLarge ? build(letters.map(withoutStack)) : batch;
+  let batch = await build("whole");
+  for (const form of letterForms.slice(1)) {
+    if (!isFailure<Uint8Array>(batch) || batch.error !== "MESSAGE_TOO_LARGE") break;
+    // Several letters are too large together only if the limit was lowered after they were split.
+    if (form === "reference" && letters.length > 1) break;
+    batch = await build(form);
+  }
+  return batch;
 }
 
-function withoutStack({ content }: DeadLetter): RecordContent {
-  const headers = (content.headers ?? []).filter(({ key }) => key !== deadLetterStackHeader);
-  return { ...content, headers };
+function recordOf({ content, id, hasCopy }: DeadLetter, form: LetterForm): RecordContent {
+  const letter = hasCopy ? letterInForm(content, form, id) : content;
+  // A broker retries a job from its letter's content if the letter has this header. A reference
+  // therefore names its topic only in Kafka's header.
+  const dropped = form === "reference" ? `${deadLetterPrefix}topic` : null;
+  const headers = letter.headers
+    .filter(([name]) => name !== dropped)
+    .map(([name, value]) => ({ key: escapedBytesOf(name) ?? name, value }));
+  return { ...letter, headers };
 }
 
 /**

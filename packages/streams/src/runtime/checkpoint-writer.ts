@@ -1,5 +1,6 @@
 import { itemsPerTickMax } from "@sordini/base";
 import type { OnDelivery, Transaction } from "@sordini/client";
+import { isReference, referenceWarning } from "@sordini/model";
 import type { StoreDefinition, Subtopology } from "../contracts/plan.ts";
 import type { ChangelogEnd, StoreChanges } from "../contracts/store.ts";
 import {
@@ -63,11 +64,14 @@ export class CheckpointWriter {
   isStatusStored = false;
   /** For each late record that was left out, the reason. */
   readonly lateErrors: unknown[] = [];
-  readonly #context: Pick<InstanceContext, "app" | "timers">;
+  readonly #context: Pick<InstanceContext, "app" | "timers" | "logger" | "warnWithoutLogger">;
   readonly #options: CheckpointWriterOptions;
   #recordsInTick = 0;
 
-  constructor(context: Pick<InstanceContext, "app" | "timers">, options: CheckpointWriterOptions) {
+  constructor(
+    context: Pick<InstanceContext, "app" | "timers" | "logger" | "warnWithoutLogger">,
+    options: CheckpointWriterOptions,
+  ) {
     this.#context = context;
     this.#options = options;
   }
@@ -115,9 +119,16 @@ export class CheckpointWriter {
       const limit = this.#options.limits.of(topic);
       const app = { group: this.#context.app, incarnation: this.#options.incarnation };
       const record = deadLetterRecordOf(letter, { ...app, partition, limit });
+      if (isReference(record)) this.#warnOfReference(String(record.key));
       yield { topic, record, origin: originIdOf(letter.origin), partition, isDeadLetter: true };
     }
     yield* this.#lateWrites(checkpoint.lateRecords, partition);
+  }
+
+  #warnOfReference(record: string): void {
+    const { app, logger, warnWithoutLogger } = this.#context;
+    if (logger) logger.warn({ app, record }, referenceWarning);
+    else warnWithoutLogger?.(`${referenceWarning} (app "${app}", ${record})`);
   }
 
   *#lateWrites(lateRecords: readonly LateRecord[], partition: number): Generator<Write> {

@@ -72,11 +72,12 @@ test.each(["none", "gzip"] as const)("refused results become dead letters (%s)",
 
   await instance.close();
   await redrive(client, { topic: failed.name, allowedTopics: [input.name] });
-  const returned = await readAtLeast(client, input, records.length + 4);
-  expect(returned.slice(records.length, records.length + 4)).toMatchObject([
+  const returned = await readAtLeast(client, input, records.length + 5);
+  expect(returned.slice(records.length, records.length + 5)).toMatchObject([
     { key: "k", value: "large" },
     { key: null, value: "keyless" },
     { key: "k", value: "unframed" },
+    { key: "k", value: faults[3] },
     { key: "k", value: "future" },
   ]);
 });

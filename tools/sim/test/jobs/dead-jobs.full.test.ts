@@ -180,7 +180,7 @@ test("a redrive sends a deleted topic's job, although a removed job has the same
     const { jobs } = await queue.list("dead");
     expect(jobs).toMatchObject([{ value: "bad-new", offset: 0 }]);
     await queue.remove(jobs[0]!);
-    await redrive(sdk, failed);
+    await redrive(sdk, { ...failed, unmatched: "allGroups" });
     expect(await values("ready")).toEqual(["bad-old"]);
   }));
 

@@ -89,7 +89,8 @@ test("a client's copy of a letter is no dead job, and a redrive sends it like an
     expect(jobs).toHaveLength(2);
     expect(await queue.retry(deadJobOf({ ...letter, offset })!)).toBe(false);
     expect(await queue.retry(deadJobOf(letter)!)).toBe(true);
-    expect((await redrive(sdk, failed)).destinations).toEqual([{ topic: "jobs", count: 2 }]);
+    const { destinations } = await redrive(sdk, { ...failed, unmatched: "allGroups" });
+    expect(destinations).toEqual([{ topic: "jobs", count: 2 }]);
     expect(await queue.counts()).toMatchObject({ dead: 0 });
     expect(await values("dead")).toEqual([]);
     expect(await queue.retry(jobs[1]!)).toBe(false);

@@ -68,7 +68,8 @@ const schemaUse = { topic: shortText, side: v.picklist(["key", "value"]), schema
 const edit = v.object({ topic: shortText, draft, source: v.optional(editSource) });
 const destination = { topic, partition: v.optional(wholeNumber) };
 const recipients = { allGroups: v.optional(v.boolean()) };
-const redriveSource = { topic, to: v.optional(topic), ...recipients };
+const unmatched = v.optional(v.picklist(["allGroups", "skip"]));
+const redriveSource = { topic, to: v.optional(topic), ...recipients, unmatched };
 
 const noDecoding = { key: "hex", value: "hex" } as const;
 const exactBytes = { decoders: noDecoding, rendering: "raw" } as const;

@@ -1,11 +1,11 @@
-import { utf8Decode } from "@sordini/base";
-import type { Admin, RecordHeaders } from "@sordini/client";
+import type { Admin } from "@sordini/client";
 import {
   Copies,
   deadJobOf,
   destinationOf,
   findIdleGroups,
   originalOf,
+  toRecordHeaders,
 } from "@sordini/client/internal";
 import { EndpointError } from "../failures.ts";
 import { checkHeaderCount } from "./changes.ts";
@@ -52,34 +52,27 @@ interface ResendTarget {
   readonly allGroups?: boolean | undefined;
 }
 
-/** Returns the copy that Resend sends. It is for one group only in its original partition. */
+/**
+ * Returns the copy that Resend sends. In its original topic, it is for the group that has failed
+ * it, and is refused if that is impossible, unless the user has chosen all groups.
+ */
 export async function copyToResend(admin: Admin, parsed: ParsedLetter, target: ResendTarget) {
   const { letter, destination, original } = parsed;
   const { topic, partition, allGroups } = target;
   if (destination?.topic !== topic) return original;
-  const limits = { maxDecompressedBytes: redriveDecompressedBytesMax };
-  const copies = new Copies(admin, { ...limits, allGroups });
+  const copies = new Copies(admin, { maxDecompressedBytes: redriveDecompressedBytesMax });
   if (await copies.isRefused(destination)) {
     throw new EndpointError(
       `The topic "${topic}" is compacted, so a copy would replace the newer value of its key, or ` +
         "bring back a deleted key. Choose another topic, or use Edit and resend to set the value.",
     );
   }
-  if (partition !== destination.partition) return original;
-  return (await copies.make(letter, destination)).record;
-}
-
-function toRecordHeaders(entries: RawRecord["headers"]): RecordHeaders {
-  const getAll = (name: string) =>
-    entries.filter(([key]) => key === name).map(([, value]) => value);
-  return {
-    size: entries.length,
-    getAll,
-    get(name) {
-      const bytes = getAll(name).at(-1);
-      return bytes && utf8Decode(bytes);
-    },
-    has: (name) => getAll(name).length > 0,
-    [Symbol.iterator]: () => entries.values(),
-  };
+  if (allGroups === true) return original;
+  const { record, mismatch } = await copies.make(letter, destination);
+  const problem = partition === destination.partition ? mismatch : "is from another partition";
+  if (problem === null) return record;
+  throw new EndpointError(
+    `This dead letter ${problem}, so its copy would reach every group. To allow that, choose ` +
+      "Send to all groups.",
+  );
 }

@@ -115,6 +115,8 @@ export class JobOperatorLoad {
     const options = {
       topic: deadLetter,
       allowedTopics: [jobsTopic],
+      // The workload deletes originals, and expects their jobs to run again.
+      unmatched: "allGroups" as const,
       onRecord: () => process.sleep(chance.within(0, 20)),
     };
     cluster.world.note("JOBS redrive");

@@ -1,13 +1,20 @@
 import { cli } from "@sordini/base/commands";
 import { useState } from "preact/hooks";
-import type { Output } from "../../client/calls.ts";
+import type { Input, Output } from "../../client/calls.ts";
 import { useDebounced, useQuery } from "../../client/hooks.ts";
-import { ChangeDialog, Notice, QueryView, TextField } from "../../components/index.ts";
+import {
+  ChangeDialog,
+  CheckboxField,
+  Notice,
+  QueryView,
+  TextField,
+} from "../../components/index.ts";
 import { formatCount } from "../../text/format.ts";
 import { useRecipients } from "./recipients.tsx";
 import { openDialog, type View } from "./url-state.ts";
 
 type Summary = Output<"messages.redrive">;
+type Unmatched = Input<"messages.redrive">["unmatched"];
 
 /** Previews and starts a redrive, which sends dead letters back to their original topics. */
 export function RedriveDialog({ view }: { view: View }) {
@@ -17,20 +24,29 @@ export function RedriveDialog({ view }: { view: View }) {
   const settled = useDebounced(typed);
   const to = settled || undefined;
   const { allGroups, isConfirmed, fieldsFor } = useRecipients();
-  const plan = useQuery("messages.planRedrive", { topic, to, allGroups }, { refreshMs: null });
+  const [unmatched, setUnmatched] = useState<Unmatched>();
+  const source = { topic, to, allGroups, unmatched };
+  const plan = useQuery("messages.planRedrive", source, { refreshMs: null });
+  const unmatchedCount = plan.data?.unmatched ?? 0;
+  const isUndecided = unmatchedCount > 0 && unmatched === undefined;
+  // A plan fails at a letter that lacks its record, and only skipping gets past that.
+  const offersChoice = unmatchedCount > 0 || unmatched !== undefined || Boolean(plan.error);
   const idleGroups = plan.data?.idleGroups ?? [];
   const allowedTopics = plan.data?.destinations.map((each) => each.topic) ?? [];
-  const isReady = typed === settled && allowedTopics.length > 0 && isConfirmed(idleGroups);
+  const hasWork = allowedTopics.length > 0 || unmatchedCount > 0;
+  const isReady = typed === settled && hasWork && !isUndecided && isConfirmed(idleGroups);
   return (
     <ChangeDialog
       title="Redrive all dead letters"
       action="Redrive all"
       endpoint="messages.redrive"
-      input={isReady ? { topic, to, allowedTopics, allGroups } : null}
+      input={isReady ? { ...source, allowedTopics } : null}
       command={cli("topic redrive", [topic], {
         to,
         allow: to === undefined && allowedTopics,
         "all-groups": allGroups,
+        "skip-unmatched": unmatched === "skip",
+        yes: unmatched === "allGroups",
       })}
       success={describeResult}
       onClose={() => openDialog(null)}
@@ -54,8 +70,38 @@ export function RedriveDialog({ view }: { view: View }) {
         mono
       />
       {to === undefined && fieldsFor(idleGroups)}
+      {offersChoice && (
+        <UnmatchedChoice count={unmatchedCount} value={unmatched} onChange={setUnmatched} />
+      )}
       <QueryView query={plan}>{(summary) => <Preview plan={summary} />}</QueryView>
     </ChangeDialog>
+  );
+}
+
+function UnmatchedChoice(props: {
+  count: number;
+  value: Unmatched;
+  onChange: (value: Unmatched) => void;
+}) {
+  const { count, value, onChange } = props;
+  const checkbox = (choice: Unmatched, label: string) => (
+    <CheckboxField
+      label={label}
+      value={value === choice}
+      onChange={(isChecked) => onChange(isChecked ? choice : undefined)}
+    />
+  );
+  const skip = checkbox("skip", "Skip unmatched letters for good");
+  if (count === 0 && value !== "allGroups") return skip;
+  return (
+    <Notice tone="warning">
+      <p>
+        This topic has {formatCount(count, "unmatched dead letter")}. Such a letter names no group,
+        or its original differs, is gone or may not be read. Choose what happens to them.
+      </p>
+      {checkbox("allGroups", "Send unmatched letters to all groups")}
+      {skip}
+    </Notice>
   );
 }
 

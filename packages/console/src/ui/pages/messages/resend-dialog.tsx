@@ -30,7 +30,10 @@ export function ResendDialog(
   const group = isOrigin && !isRefused ? letter.group : null;
   const idleGroups = (group !== null && letter?.idleGroups) || [];
   const recipient = allGroups ? null : group;
-  const isReady = confirmation.isAllowed && !isRefused && isConfirmed(idleGroups);
+  const isReturned = letter?.topic === topic && !isRefused;
+  const needsAllGroups = isReturned && recipient === null && !allGroups;
+  const isReady =
+    confirmation.isAllowed && !isRefused && !needsAllGroups && isConfirmed(idleGroups);
   const produce = cli("produce", [destination.topic], {
     input: "jsonl",
     "new-timestamp": !letter,
@@ -65,7 +68,14 @@ export function ResendDialog(
         </Notice>
       )}
       {fields}
-      {group !== null && fieldsFor(idleGroups)}
+      {isReturned && fieldsFor(idleGroups)}
+      {needsAllGroups && (
+        <Notice tone="warning">
+          This copy cannot be limited to one group, because its letter names none, its original
+          differs or is gone, or it goes to another partition. To send it, choose Send to all
+          groups.
+        </Notice>
+      )}
       {confirmation.notice}
     </ChangeDialog>
   );

@@ -1,7 +1,7 @@
 import { chunkBytesMax } from "@sordini/base";
 import { iterateBatches } from "@sordini/records";
 import { apis } from "@sordini/wire";
-import { AbortedBatchFilter } from "../cluster/aborted-batches.ts";
+import { AbortedBatchFilter } from "./aborted-batches.ts";
 import {
   checkMessageFormat,
   type FetchedPartition,
@@ -9,14 +9,14 @@ import {
   leaderHintOf,
   type RecordSet,
   recordSetOf,
-} from "../cluster/fetch-responses.ts";
+} from "./fetch-responses.ts";
 import {
   callLeaders,
   type LeaderResult,
   type LeadersContext,
   type RoutedQuery,
-} from "../cluster/leader-calls.ts";
-import { partitionName, sortPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
+} from "./leader-calls.ts";
+import { partitionName, sortPartitions, toTopicPartition } from "./topic-partitions.ts";
 import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
 import { brokerWaitMs, responseBytesMax } from "../limits.ts";
 import * as is from "../options/option-schemas.ts";
