@@ -16,8 +16,8 @@ export function refusesMisspellings(): boolean {
 }
 
 /**
- * Runs a synchronous encoder so that it treats a misspelled field like any undeclared one. That
- * suits a value that was stored before its field was renamed, which its user cannot correct.
+ * Runs a synchronous encoder so that it leaves out every undeclared field instead of refusing one.
+ * That suits a value that was stored before its schema changed, which its user cannot correct.
  */
 export function allowingMisspellings<Result>(encode: () => Result): Result {
   const wasRefusing = isRefusing;
@@ -34,11 +34,14 @@ const plainSpellings = new Map<string, string>();
 const plainSpellingsMax = 1_000;
 const cachedLengthMax = 100;
 
-/** Returns a name in lower case, without `_` and `-`. */
+/**
+ * Returns a name in lower case, without `_` and `-`. Leading underscores stay, because names such
+ * as `_id` and `_count` belong to a database or an ORM.
+ */
 export function plainSpelling(name: string): string {
   const cached = plainSpellings.get(name);
   if (cached !== undefined) return cached;
-  const plain = name.replaceAll(/[_-]/g, "").toLowerCase();
+  const plain = name.replaceAll(/(?<=[^_])_+|-/g, "").toLowerCase();
   if (plainSpellings.size === plainSpellingsMax) plainSpellings.clear();
   if (name.length <= cachedLengthMax) plainSpellings.set(name, plain);
   return plain;

@@ -1,4 +1,4 @@
-import { type Clock, escapedBytesOf } from "@sordini/base";
+import { type Clock, escapedBytesOf, serializingKey } from "@sordini/base";
 import { jobHeaders, redriveMarkHeader } from "@sordini/model";
 import type { RecordContent, RecordHeader } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
@@ -104,8 +104,7 @@ function toBytes(serde: AnySerde | undefined, value: unknown, part: Part): Bytes
 function serialize(serde: AnySerde, value: unknown, { topic, side }: Part): unknown {
   try {
     const payload = serde.payload ?? serde;
-    if (side === "key" && payload.serializeKey)
-      return payload.serializeKey(value as never, "refuse");
+    if (side === "key") return serializingKey(payload, value as never);
     return payload.serialize(value as never);
   } catch (error) {
     const isSerde = typeof serde?.serialize === "function";

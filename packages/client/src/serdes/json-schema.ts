@@ -1,18 +1,18 @@
 // The entry "@sordini/client/json-schema".
 import { SchemaError } from "@sordini/schemas/format";
 import { jsonFormat, jsonValidator } from "@sordini/schemas/json";
-import { hasSameContent, isRecord } from "./json-text.ts";
+import { plainSpelling } from "@sordini/schemas/spelling";
 import { invalid } from "../options/options.ts";
-import { json, readJson, schemaJson, string } from "./serializers.ts";
 import type { ParsedJson, Serde } from "../types/serde.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
-import { refuseMisspelled, undeclaredFinder } from "./find-undeclared.ts";
-import { jsonSchemaStructure } from "./json-schema-structure.ts";
+import { findFields } from "./json-comparison.ts";
+import { isRecord, jsonTextOf, parseExactJson } from "./json-text.ts";
 import { localSchema, parseLocal } from "./local-schema.ts";
+import { refuseMisspelled } from "./misspelled-fields.ts";
 import { checkRegistryOptions, type ReferencedSchema, type RegistryOptions } from "./options.ts";
 import { type RegisteredFormat, registeredSerde } from "./registered.ts";
-import { outputFor } from "./structure.ts";
-import { findUndeclared, undeclaredFieldsOf } from "./undeclared.ts";
+import { json, string } from "./serializers.ts";
+import { standardJson } from "./standard-json.ts";
 import { declaredPart, describeZod, isZod } from "./zod.ts";
 
 export type { ReferencedSchema, RegistryOptions };
@@ -71,7 +71,7 @@ export function jsonSchema(
   const described = isStandard ? withoutDefaults(describe(schema)) : schema;
   const local = localSchema("JSON", described, options.references);
   const serde = isStandard
-    ? standardJson(schema)
+    ? standardJson(schema, isZod(schema) ? (value) => declaredPart(schema, value) : undefined)
     : validatedJson(
         parseLocal(local, (own) => jsonValidator(own, "default")),
         local.schema,
@@ -101,8 +101,7 @@ export function jsonSchema(
 function readComplete(serde: Serde<unknown>, payload: Uint8Array): unknown {
   const value = serde.deserialize(payload);
   const written: unknown = JSON.parse(string.deserialize(payload));
-  const text = serde.serializeKey?.(value, "keep") ?? serde.serialize(value);
-  if (contains(JSON.parse(text as string), written)) return value;
+  if (contains(JSON.parse(serde.serialize(value) as string), written)) return value;
   throw new SchemaError(
     "The JSON schema lacks or changes a property, so different values could become equal. " +
       "Declare every property as it is written.",
@@ -129,20 +128,7 @@ function ignoresUnknownProperties(schema: StandardJsonSchema): boolean {
   return !JSON.stringify(described).includes('"additionalProperties":false');
 }
 
-function standardJson(schema: StandardSchema): Serde<unknown> {
-  if (!isZod(schema)) return json(schema);
-  return schemaJson(schema, (input) => {
-    const declared = declaredPart(schema, input);
-    if (hasSameContent(input, declared)) return declared;
-    // Only the output tells a misspelled field from one that a transform adds.
-    if (findUndeclared(schema, input).some(({ intended }) => intended !== undefined)) {
-      undeclaredFieldsOf(schema, { input, output: outputFor(schema, input)?.value });
-    }
-    return declared;
-  });
-}
-
-/** A value is stored before its transforms, so the stored JSON matches the schema's input. */
+/** Readers run the schema on the stored JSON, so that JSON matches the schema's input. */
 function describe(schema: StandardJsonSchema): object {
   const standard = schema["~standard"];
   if (typeof standard.jsonSchema?.input !== "function") {
@@ -187,16 +173,30 @@ function mapValues(object: object, convert: (value: unknown, key: string) => unk
  */
 function validatedJson(validate: (value: unknown) => void, schemaText: string): Serde<unknown> {
   const serde = json();
-  const root: object = Object(JSON.parse(schemaText));
-  const findIn = undeclaredFinder(root, (schema) => jsonSchemaStructure(schema, root));
+  const declared = closedNamesIn(schemaText);
+  const spellings = new Set(declared.values().map(plainSpelling));
+  const isSimilar = (name: string) => !declared.has(name) && spellings.has(plainSpelling(name));
   return {
     serialize(value) {
       const text = serde.serialize(value) as string;
       const stored: unknown = JSON.parse(text);
       validate(stored);
-      refuseMisspelled(findIn(stored));
+      refuseMisspelled(value, findFields(value, stored, isSimilar), validate);
       return text;
     },
-    deserialize: (bytes) => readJson(bytes, validate),
+    deserialize: (bytes) => parseExactJson(jsonTextOf(bytes), validate),
   };
+}
+
+const openingKeywords = ["additionalProperties", "patternProperties", "unevaluatedProperties"];
+
+/** Returns the names of the properties of those objects that do not ask for other properties. */
+function closedNamesIn(schemaText: string): Set<string> {
+  const names = new Set<string>();
+  JSON.parse(schemaText, (_key, node: unknown) => {
+    if (!isRecord(node) || openingKeywords.some((keyword) => node[keyword])) return node;
+    for (const name of Object.keys(node.properties ?? {})) names.add(name);
+    return node;
+  });
+  return names;
 }

@@ -1,8 +1,8 @@
 // JSON.stringify and JSON.parse change some values silently. These functions report them instead.
-import { bounded, quoted } from "@sordini/base";
+import { bounded, quoted, utf8DecodeExact } from "@sordini/base";
 import { jsonDepthMax } from "@sordini/schemas/format";
+import { readFrame } from "@sordini/schemas/wire";
 import { SerializationError } from "../errors.ts";
-import { stringifyWithBigints } from "./json-bigints.ts";
 import { findLargeNumbers, isLargeNumber } from "./json-numbers.ts";
 
 type Properties = Readonly<Record<string, unknown>>;
@@ -44,7 +44,8 @@ export function findNonJson(
   return null;
 }
 
-function checkDepth(depth: number): void {
+/** Throws SerializationError beyond the deepest level that a value may have. */
+export function checkDepth(depth: number): void {
   if (depth <= jsonDepthMax) return;
   throw new SerializationError(`the value is circular, or more than ${jsonDepthMax} levels deep`);
 }
@@ -64,109 +65,8 @@ export function isPlainJson(value: unknown, depth = 0): boolean {
   return true;
 }
 
-/**
- * Returns whether two values have the same content. It is faster than `findDifference` in both
- * directions, and returns false for distinct objects other than plain ones, arrays and Dates.
- */
-export function hasSameContent(value: unknown, other: unknown, depth = 0): boolean {
-  if (value === other) return true;
-  if (typeof value !== "object" || typeof other !== "object") return false;
-  if (value === null || other === null || depth > jsonDepthMax) return false;
-  if (Array.isArray(value)) {
-    if (!Array.isArray(other) || value.length !== other.length) return false;
-    for (let index = 0; index < value.length; index++) {
-      if (!hasSameContent(value[index], other[index], depth + 1)) return false;
-    }
-    return true;
-  }
-  const prototype = Object.getPrototypeOf(value);
-  if (prototype !== Object.getPrototypeOf(other)) return false;
-  if (value instanceof Date) return value.getTime() === (other as Date).getTime();
-  if (prototype !== Object.prototype) return false;
-  let surplus = 0;
-  for (const key in value) {
-    const part = (other as Properties)[key];
-    if (part === undefined && !(key in other)) return false;
-    const own = (value as Properties)[key];
-    if (own !== part && !hasSameContent(own, part, depth + 1)) return false;
-    surplus--;
-  }
-  for (const _ in other) surplus++;
-  return surplus === 0;
-}
-
-/**
- * Returns the first part of `sent` that has another type in `received`, or null. Values are not
- * compared, because a transform may add the current time.
- */
-export function findChangedType(sent: unknown, received: unknown): Change | null {
-  if (typeof sent !== typeof received) return { path: [], value: sent };
-  if (typeof sent !== "object" || sent === null) return null;
-  if (received === null || hasToJson(sent) !== hasToJson(received)) {
-    return { path: [], value: sent };
-  }
-  if (hasToJson(sent)) return null;
-  const steps = hasOnlyItems(sent) ? sent.keys() : Object.keys(sent);
-  for (const step of steps) {
-    const change = findChangedType((sent as Properties)[step], (received as Properties)[step]);
-    if (change !== null) return inside(step, change);
-  }
-  return null;
-}
-
-/**
- * Returns the first part of `value` that `other` lacks or has with other content, or null. Only
- * data is compared, so two functions are equal.
- */
-export function findDifference(
-  value: unknown,
-  other: unknown,
-  ancestors: unknown[] = [],
-): Change | null {
-  if (value === other || Object.is(value, other)) return null;
-  if (typeof value === "function" && typeof other === "function") return null;
-  if (typeof value !== "object" || typeof other !== "object" || value === null || other === null) {
-    return { path: [], value };
-  }
-  if (Object.getPrototypeOf(value) !== Object.getPrototypeOf(other)) return { path: [], value };
-  if (hasToJson(value)) {
-    const contentOf = value instanceof Date ? Number : stringifyWithBigints;
-    const isEqual = Object.is(contentOf(value), contentOf(other));
-    return isEqual ? null : { path: [], value };
-  }
-  if (value instanceof Map || value instanceof Set) {
-    return findDifference([...value], [...(other as Iterable<unknown>)], ancestors);
-  }
-  // A transform may return a circular structure.
-  if (ancestors.includes(value)) return null;
-  ancestors.push(value);
-  const parts = value as Properties;
-  const others = other as Properties;
-  if (hasOnlyItems(value)) {
-    for (let index = 0; index < value.length; index++) {
-      if (parts[index] === others[index]) continue;
-      const change = findDifference(parts[index], others[index], ancestors);
-      if (change !== null) return inside(index, change);
-    }
-  } else {
-    for (const key in parts) {
-      const part = parts[key];
-      const counterpart = others[key];
-      if (part === counterpart || !Object.hasOwn(parts, key)) continue;
-      const change = findDifference(part, counterpart, ancestors);
-      if (change !== null) return inside(key, change);
-    }
-  }
-  ancestors.pop();
-  return null;
-}
-
-/** Such an array needs no list of its keys, which would convert each index to a string. */
-function hasOnlyItems(value: object): value is readonly unknown[] {
-  return Array.isArray(value) && Object.values(value).length === value.length;
-}
-
-function inside(step: string | number, { path, value }: Change): Change {
+/** Returns a change in the member `step`, as seen from its parent. */
+export function inside(step: string | number, { path, value }: Change): Change {
   return { path: [step, ...path], value };
 }
 
@@ -181,13 +81,6 @@ export function isRecord(value: unknown): value is Properties {
 /** Returns whether JSON.stringify would replace the value, as it replaces a Date with a string. */
 export function hasToJson(value: unknown): boolean {
   return typeof (value as Properties | null | undefined)?.toJSON === "function";
-}
-
-/** Returns what a reader parses for an object with `toJSON`. */
-export function storedFormOf(value: unknown): unknown {
-  const text: string | undefined = stringifyWithBigints(value);
-  if (text === undefined) return undefined;
-  return parseExactJson(text);
 }
 
 /** Throws SerializationError for a change, and says how to avoid it. */
@@ -211,8 +104,27 @@ export function refuseChange(change: Change | null): void {
   );
 }
 
-function describeAt(path: Change["path"]): string {
+/** Returns ` at "a.b"`, or nothing for the whole value. */
+export function describeAt(path: Change["path"]): string {
   return path.length === 0 ? "" : ` at ${quoted(path.join("."))}`;
+}
+
+/** Decodes UTF-8, and keeps a byte order mark. Throws SerializationError for other bytes. */
+export function textOf(bytes: Uint8Array): string {
+  const text = utf8DecodeExact(bytes);
+  if (text !== null) return text;
+  throw new SerializationError(
+    "the bytes are not valid UTF-8. Use the serde that they were written with, or `bytes`.",
+  );
+}
+
+/** Like `textOf`, and explains the bytes of a serde that uses the schema registry. */
+export function jsonTextOf(bytes: Uint8Array): string {
+  if (readFrame(bytes) === null) return textOf(bytes);
+  throw new SerializationError(
+    "invalid JSON: it seems to start with a schema id, which json() cannot read. " +
+      'Use jsonSchema(schema) from "@sordini/client/json-schema", or the avro or protobuf serde.',
+  );
 }
 
 /** Like JSON.parse, but throws SerializationError. It may round large numbers. */

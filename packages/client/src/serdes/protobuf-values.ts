@@ -137,7 +137,7 @@ function isReplaced(members: readonly Member[], number: number, value: Propertie
 
 function isMissing(member: DescField | DescOneof, value: Properties): boolean {
   const { localName } = member.kind === "field" ? (member.oneof ?? member) : member;
-  return value[localName] === undefined;
+  return !(localName in value);
 }
 
 interface Names {

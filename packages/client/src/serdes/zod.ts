@@ -19,8 +19,6 @@ type Child = Member | "left" | "right" | "in" | "out" | "innerType";
 
 interface Definition extends Readonly<Partial<Record<Child, ZodSchema | null>>> {
   readonly type: string;
-  /** A getter, which calls the default if that is a function. */
-  readonly defaultValue?: unknown;
   readonly coerce?: boolean;
   readonly discriminator?: string;
   readonly shape?: Readonly<Record<string, ZodSchema>>;
@@ -127,7 +125,7 @@ function declaredProperties(def: Definition, value: Keywords): Keywords {
 }
 
 /** Returns the branch that Zod would use. The discriminator only saves time. */
-export function branchOf({ options = [], discriminator }: Definition, value: unknown) {
+function branchOf({ options = [], discriminator }: Definition, value: unknown) {
   const isNamed = ({ _zod }: ZodSchema) =>
     discriminator !== undefined &&
     _zod.propValues?.[discriminator]?.has(Object(value)[discriminator]) === true;
@@ -141,7 +139,7 @@ export function branchOf({ options = [], discriminator }: Definition, value: unk
 }
 
 /** Combines two copies of one value, each of which may lack some properties. */
-export function merged(left: unknown, right: unknown): unknown {
+function merged(left: unknown, right: unknown): unknown {
   if (left === right) return left;
   if (Array.isArray(left) && Array.isArray(right)) {
     return left.map((item, index) => merged(item, right[index]));

@@ -20,13 +20,8 @@ export interface Serde<Sent, Received = Sent> {
   deserialize(bytes: Uint8Array): Received;
   /** @internal The asynchronous steps of a serde that uses the schema registry. Default: none. */
   readonly preparation?: SerdePreparation<Received> | undefined;
-  /** @internal The serde for the bytes after the schema id. Default: this serde. */
+  /** @internal The serde for the bytes after any schema id. Only a serde with a schema has it. */
   readonly payload?: Serde<Sent, Received> | undefined;
-  /**
-   * @internal Encodes a key, whose bytes must not change by leaving out its undeclared fields. A
-   * writer refuses those, and code that compares stored keys keeps them. Default: `serialize`.
-   */
-  serializeKey?(key: Sent, undeclared: "refuse" | "keep"): Uint8Array | string;
   /**
    * @internal Like `payload.serialize`, for a value that was stored under an earlier schema. It
    * does not refuse a field whose spelling has changed since.

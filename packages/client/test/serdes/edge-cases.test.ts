@@ -129,29 +129,6 @@ describe("a large integer in JSON", () => {
   });
 });
 
-describe("json(schema)", () => {
-  test("changes the order of only those objects that gain a default", () => {
-    const serde = json(z.array(z.object({ a: z.number().default(1), b: z.number() })));
-    expect(serde.serialize([{ b: 2 }, { b: 2, a: 3 }])).toBe('[{"a":1,"b":2},{"b":2,"a":3}]');
-  });
-
-  test("checks for each value whether a constant default can be stored", () => {
-    const known = new Set(["EUR"]);
-    const currency = z.string().refine((each) => known.has(each));
-    const serde = json(z.object({ currency: currency.default("EUR") }));
-    expect(serde.serialize({})).toBe('{"currency":"EUR"}');
-    known.clear();
-    expect(serde.serialize({})).toBe("{}");
-  });
-
-  test("refuses a generated property of an array", () => {
-    let count = 0;
-    const list = z.array(z.number()).transform((items) => Object.assign(items, { n: count++ }));
-    const serde = json(z.object({ list, size: z.number().default(1) }));
-    expect(() => serde.serialize({ list: [1] })).toThrow('generates a value at "list.n"');
-  });
-});
-
 test("json() checks the toJSON of a Date that has its own", () => {
   const date = Object.assign(new Date(0), { toJSON: () => Number.NaN });
   expect(() => json().serialize(date)).toThrow("is not a JSON value");

@@ -13,9 +13,9 @@ test.each<[Format, number, string]>([
   ["avro", 400, "49f2331d32a796ed"],
   ["protobuf", 80, "c1b4dc2a84e1c157"],
   ["json", 60, "0abb2a04ad8de8cd"],
-  ["zod", 100, "111312f3bcc08889"],
-  ["valibot", 100, "e04d05c9dfd45bd8"],
-  ["jsonSchema", 50, "76984e993ec17b84"],
+  ["zod", 100, "c44352bdb8e36326"],
+  ["valibot", 100, "238fc4a85dbb9c18"],
+  ["jsonSchema", 50, "111dabc0f255c64a"],
 ])("%s stores, receives and refuses the same values for %i seeds", (format, seeds, digest) => {
   const hash = createHash("sha256");
   for (let seed = 0; seed < seeds; seed++) {

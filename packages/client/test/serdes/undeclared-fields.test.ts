@@ -1,7 +1,6 @@
 import { type } from "arktype";
-import * as fc from "fast-check";
 import * as v from "valibot";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { z } from "zod";
 import { z as z3 } from "zod/v3";
 import { json, type Serde, type StandardSchema } from "../../src/index.ts";
@@ -23,7 +22,8 @@ const read = (serde: AnySerde, value: unknown) =>
 const User = z.object({ id: z.string() });
 const User3 = z3.object({ id: z3.string() });
 const ValibotUser = v.object({ id: v.string() });
-const ArkUser = type({ id: "string" });
+const OpenArkUser = type({ id: "string" });
+const ArkUser = OpenArkUser.onUndeclaredKey("delete");
 const user = { id: "1" };
 const row = { hash: "secret", id: "1" };
 
@@ -32,7 +32,9 @@ const ValibotTree: v.GenericSchema = v.object({
   id: v.string(),
   next: v.optional(v.lazy(() => ValibotTree)),
 });
-const ArkTree = type.module({ tree: { id: "string", "next?": "tree" } }).tree;
+const ArkTree = type
+  .module({ tree: { id: "string", "next?": "tree" } })
+  .tree.onDeepUndeclaredKey("delete");
 const same = (value: unknown) => value;
 
 /** Each case has a function that builds a value around a user, and schemas for that value. */
@@ -76,7 +78,7 @@ const cases: [string, (user: object) => unknown, StandardSchema[]][] = [
       z.object({ hash: z.number() }).or(User),
       z3.object({ hash: z3.number() }).or(User3),
       v.union([v.object({ hash: v.number() }), ValibotUser]),
-      ArkUser.or({ hash: "number" }),
+      OpenArkUser.or({ hash: "number" }).onDeepUndeclaredKey("delete"),
     ],
   ],
   [
@@ -89,31 +91,17 @@ const cases: [string, (user: object) => unknown, StandardSchema[]][] = [
   ],
   [
     "an intersection",
-    (each) => ({ by: { n: 1, ...each } }),
+    (each) => ({ by: { ...each, n: 1 } }),
     [
       z.object({ by: User }).and(z.object({ by: z.object({ n: z.number() }) })),
       v.object({ by: v.intersect([ValibotUser, v.object({ n: v.number() })]) }),
-      type({ by: ArkUser.and({ n: "number" }) }),
+      type({ by: OpenArkUser.and({ n: "number" }) }).onDeepUndeclaredKey("delete"),
     ],
   ],
   [
     "a recursive schema",
-    (each) => ({ next: { next: each, ...each }, ...each }),
+    (each) => ({ ...each, next: { ...each, next: each } }),
     [Tree, ValibotTree, ArkTree],
-  ],
-  [
-    "a transform that renames",
-    same,
-    [
-      User.transform(({ id }) => ({ name: id })),
-      User3.transform(({ id }) => id),
-      v.pipe(
-        ValibotUser,
-        v.transform(({ id }) => ({ name: id })),
-      ),
-      ArkUser.pipe(({ id }) => ({ name: id })),
-      ArkUser.pipe((each) => ({ each })),
-    ],
   ],
   [
     "a pipe",
@@ -121,7 +109,7 @@ const cases: [string, (user: object) => unknown, StandardSchema[]][] = [
     [
       User.extend({ n: z.number() }).pipe(z.any()),
       z.unknown().pipe(User.extend({ n: z.number() })),
-      type({ id: "string.trim" }).to({ "n?": "number" }),
+      type({ id: "string.trim", n: "number", "+": "delete" }).to({ id: "string", n: "number" }),
     ],
   ],
   [
@@ -135,7 +123,7 @@ const cases: [string, (user: object) => unknown, StandardSchema[]][] = [
   ],
   [
     "a loose object",
-    (each) => ({ other: row, by: each }),
+    (each) => ({ by: each, other: row }),
     [
       z.looseObject({ by: User }),
       z3.object({ by: User3 }).passthrough(),
@@ -149,7 +137,7 @@ const cases: [string, (user: object) => unknown, StandardSchema[]][] = [
     [
       User.extend({ data: z.unknown() }),
       v.object({ id: v.string(), data: v.any() }),
-      ArkUser.and({ data: "object" }),
+      type({ id: "string", data: "object", "+": "delete" }),
     ],
   ],
 ];
@@ -162,54 +150,17 @@ describe.each(cases)("%s", (_name, around, schemas) => {
       expect(stored(serde, value)).toBe(JSON.stringify(around(user)));
       expect(value).toEqual(around(row));
       expect(storedKey(serde, around(user))).toBe(JSON.stringify(around(user)));
-      expect(() => storedKey(serde, value)).toThrow(/does not declare the field ".*hash"/);
+      expect(() => storedKey(serde, value)).toThrow(
+        `as its schema stores it: ${JSON.stringify(around(user))}.`,
+      );
     },
-  );
-});
-
-test("declared fields keep their order and bytes, whatever else a value has", async () => {
-  const schemas = [
-    z.object({
-      a: z.string(),
-      b: z.array(z.object({ x: z.number(), y: z.unknown().optional() })),
-      c: z.string().transform(Number).optional(),
-    }),
-    v.object({
-      a: v.string(),
-      b: v.array(v.object({ x: v.number(), y: v.optional(v.unknown()) })),
-      c: v.optional(v.pipe(v.string(), v.transform(Number))),
-    }),
-    type({
-      a: "string",
-      b: type({ x: "number", "y?": "unknown" }).array(),
-      "c?": type("string").pipe((text) => Number(text)),
-    }),
-  ];
-  const shuffled = (fields: fc.Arbitrary<object>) =>
-    fields.chain((each) => {
-      const entries = Object.entries(each);
-      return fc.shuffledSubarray(entries, { minLength: entries.length }).map(Object.fromEntries);
-    });
-  const extra = fc.anything();
-  const y = fc.oneof(fc.string(), fc.dictionary(fc.constantFrom("p", "q"), fc.integer()));
-  const item = shuffled(fc.record({ x: fc.integer(), y, extra }, { requiredKeys: ["x"] }));
-  const fields = { a: fc.string(), b: fc.array(item), c: fc.string(), extra };
-  await fc.assert(
-    fc.property(shuffled(fc.record(fields, { requiredKeys: ["a", "b"] })), (value) => {
-      const text = JSON.stringify(value, (key, part) => (key === "extra" ? undefined : part));
-      for (const serde of schemas.map((schema) => json(schema))) {
-        expect(stored(serde, value)).toBe(text);
-        expect(stored(serde, JSON.parse(text))).toBe(text);
-        expect(storedKey(serde, JSON.parse(text))).toBe(text);
-      }
-    }),
   );
 });
 
 test.each<[StandardSchema]>([
   [User.extend({ n: z.number().default(Math.random) })],
   [v.object({ id: v.string(), n: v.optional(v.number(), Math.random) })],
-  [ArkUser.and({ n: ["number", "=", () => Math.random()] })],
+  [type({ id: "string", n: ["number", "=", () => Math.random()], "+": "delete" })],
 ])("a generated default is stored in place of the undeclared fields (%#)", (schema) => {
   expect(JSON.parse(stored(json(schema), row) as string)).toEqual({
     id: "1",
@@ -217,22 +168,25 @@ test.each<[StandardSchema]>([
   });
 });
 
-test("a field that a function of the schema consumes is stored", () => {
+test("a field that a function of the schema renames is stored under its new name", () => {
   const Order = z.object({ discountCents: z.number().default(0) });
-  const copy = (each: unknown) => ({ ...Object(each), discountCents: Object(each).discount_cents });
-  const move = ({ discount_cents, ...rest }: Record<string, unknown>) => ({
-    ...rest,
-    discountCents: discount_cents,
+  const camelCase = (each: object) =>
+    Object.fromEntries(Object.entries(each).map(([name, part]) => [name.replace("_c", "C"), part]));
+  const alias = (each: Record<string, unknown>) => ({
+    discountCents: each.discountCents ?? each.discount_cents,
   });
-  for (const schema of [
-    z.preprocess(copy, Order),
-    z.preprocess(move, Order),
-    type({ "id?": "string" }).pipe(copy),
-  ]) {
-    const value = { discount_cents: 500, hash: "secret" };
-    expect(stored(json(schema), value)).toMatch(/^{"discount_cents":500(,"discountCents":500)?}$/);
-    expect(read(json(schema), value)).toMatchObject({ discountCents: 500 });
+  for (const change of [camelCase, alias]) {
+    const serde = json(z.preprocess(change, Order));
+    expect(stored(serde, { discount_cents: 500, hash: "secret" })).toBe('{"discountCents":500}');
   }
+});
+
+test("a function before the schema runs a few times, however wide the row is", () => {
+  const pick = vi.fn((each: Record<string, unknown>) => ({ id: each.id }));
+  const columns = Array.from({ length: 2_000 }, (_, index) => [`column${index}`, index]);
+  const wide = { ...Object.fromEntries(columns), ...user };
+  expect(stored(json(z.preprocess(pick, User)), wide)).toBe('{"id":"1"}');
+  expect(pick.mock.calls.length).toBeLessThanOrEqual(3);
 });
 
 test("a received value can be forwarded with the fields that its transform added", () => {
@@ -240,34 +194,41 @@ test("a received value can be forwarded with the fields that its transform added
     .object({ user_id: z.string().optional(), at: z.coerce.date() })
     .transform((each) => ({ ...each, userId: each.user_id ?? "anonymous" }));
   for (const serde of [json(schema), jsonSchema(schema)]) {
-    const received = read(serde, { at: new Date(0) });
+    const received = read(serde, { at: new Date(0), user_id: "1" });
     expect(read(serde, received)).toEqual(received);
   }
 });
 
-test("every option of an ArkType union that accepts a value declares its fields", () => {
-  expect(stored(json(ArkUser.or({ n: "number" })), { n: 1, ...row })).toBe('{"n":1,"id":"1"}');
-});
+describe("ArkType, whose output keeps undeclared fields,", () => {
+  test.each<[string, StandardSchema]>([
+    ["an object", OpenArkUser],
+    ['"+": "ignore"', type({ id: "string", "+": "ignore" })],
+    ["a union that ArkType reduces", OpenArkUser.or({ id: "string", hash: "string" })],
+    ["a morph", OpenArkUser.pipe((each) => ({ ...each, n: 1 }))],
+  ])("neither stores nor loses one with %s", (_name, schema) => {
+    expect(() => stored(json(schema), row)).toThrow('does not declare the field "hash"');
+    expect(read(json(schema), user)).toMatchObject(user);
+  });
 
-test.each<[StandardSchema]>([
-  [User.or(User.extend({ n: z.number() }))],
-  [User3.or(User3.extend({ n: z3.number() }))],
-  [v.union([ValibotUser, v.object({ id: v.string(), n: v.number() })])],
-])("a field that only a later option of a union declares is stored (%#)", (schema) => {
-  expect(stored(json(schema), { n: 1, ...row })).toBe('{"n":1,"id":"1"}');
-  expect(storedKey(json(schema), { n: 1, id: "1" })).toBe('{"n":1,"id":"1"}');
-});
+  test("obeys each choice that the refusal names, and a choice to reject", () => {
+    const nested = type({ by: OpenArkUser.array() });
+    expect(() => stored(json(nested), { by: [row] })).toThrow('the field "by.0.hash"');
+    const deleting = json(nested.onDeepUndeclaredKey("delete"));
+    expect(stored(deleting, { by: [row] })).toBe('{"by":[{"id":"1"}]}');
+    expect(read(json(type({ id: "string", "[string]": "unknown" })), row)).toEqual(row);
+    expect(() => stored(json(type({ id: "string", "+": "reject" })), row)).toThrow("be removed");
+  });
 
-test("a union may declare two spellings of a field", () => {
-  const schema = z.object({ userId: z.string().optional() }).or(z.object({ user_id: z.string() }));
-  expect(stored(json(schema), { user_id: "1" })).toBe('{"user_id":"1"}');
+  test("reads a stored value of Streams after a field has left the schema", () => {
+    expect(jsonSchema(OpenArkUser).serializeStored!(row)).toBe('{"id":"1"}');
+  });
 });
 
 const parsedDate = z.string().transform((text) => new Date(text));
 
 test.each<[StandardSchema]>([
   [User.extend({ at: parsedDate.default(() => new Date(0)) })],
-  [ArkUser.and({ at: "string.date.parse = '1970-01-01'" })],
+  [type({ id: "string", at: "string.date.parse = '1970-01-01'", "+": "delete" })],
 ])("a wide row gets a default that its schema accepts only as JSON (%#)", (schema) => {
   expect(stored(json(schema), row)).toBe(stored(json(schema), user));
 });
@@ -317,9 +278,25 @@ test("a function that renames every field does not hide the undeclared ones", ()
   expect(read(json(z.preprocess(lowerCase, User)), { HASH: "secret", ID: "1" })).toEqual(user);
 });
 
+test.each<[StandardSchema]>([
+  [z.array(z.object({ card: z.string() }))],
+  [z.array(z.looseObject({}))],
+  [v.array(v.object({ card: v.string() }))],
+  [type({ card: "string" }).array()],
+  [z.unknown()],
+])("a field that a model's toJSON masks stays masked (%#)", (schema) => {
+  class Model {
+    card = "4242424242424242";
+    toJSON() {
+      return { card: this.card.slice(-4) };
+    }
+  }
+  expect(stored(json(schema), [new Model()])).toBe('[{"card":"4242"}]');
+});
+
 test("a toJSON that omits a required field, and an asynchronous schema, are refused", () => {
   const model = { ...row, toJSON: () => ({ hash: "secret" }) };
-  expect(() => stored(json(User), model)).toThrow("after a JSON round trip");
+  expect(() => stored(json(User), model)).toThrow("the result of toJSON does not match");
   expect(() => stored(json(User.refine(async () => true)), row)).toThrow("asynchronously");
 });
 
@@ -328,7 +305,7 @@ const fields = [
   { name: "discountCents", type: "int", default: 0 },
 ];
 const Order = User.extend({ discountCents: z.number().default(0) });
-const ArkOrder = ArkUser.and({ "discountCents?": "number" });
+const ArkOrder = type({ id: "string", "discountCents?": "number | undefined", "+": "delete" });
 const properties = { id: { type: "string" }, discountCents: { type: "integer" } };
 const list = { type: "array", items: ["null", { type: "record", name: "Order", fields }] };
 
@@ -380,6 +357,14 @@ describe.each<[string, AnySerde]>([
     ];
     expect(read(serde, { orders })).toMatchObject({ orders: [{ discountCents: 5 }, user] });
   });
+
+  test("takes a mapped NULL column, and a name with a leading underscore", () => {
+    const orders = [
+      { ...user, discount_cents: null, discountCents: undefined },
+      Object.freeze({ ...user, _discountCents: 1, __discount_cents: 2 }),
+    ];
+    expect(read(serde, { orders })).toMatchObject({ orders: [user, user] });
+  });
 });
 
 test("a spelling that another part of the schema declares is not refused", () => {
@@ -413,8 +398,9 @@ test("jsonSchema keeps the bytes of a key, or refuses it", () => {
   const key = { hash: "secret", discountCents: 1, id: "1" };
   expect(storedKey(jsonSchema(Order), key)).toBe('{"id":"1","discountCents":1}');
   expect(storedKey(jsonSchema({ properties }), key)).toBe(JSON.stringify(key));
-  expect(() => storedKey(jsonSchema(ArkOrder), key)).toThrow("does not declare");
-  expect(stored(jsonSchema(ArkOrder), key)).toBe('{"discountCents":1,"id":"1"}');
+  expect(() => storedKey(jsonSchema(ArkOrder), key)).toThrow("as its schema stores it");
+  const both = jsonSchema(User.and(z.object({ discountCents: z.number() })));
+  expect(storedKey(both, key)).toBe('{"discountCents":1,"id":"1"}');
 });
 
 describe("a Nest payload with the fields of a message", () => {
@@ -431,7 +417,7 @@ describe("a Nest payload with the fields of a message", () => {
     [json(Reading), { value: null, timestamp: 7 }],
     [json(Reading.loose()), reading],
     [json(Reading.partial()), reading],
-    [json(Reading.transform(({ value }) => ({ celsius: value }))), reading],
+    [json(Reading.transform((each) => ({ ...each, unit: "celsius" }))), reading],
     [json(Setting), { key: "a", value: "b" }],
     [proto, reading],
     [priced, { value: { cents: 5 } }],

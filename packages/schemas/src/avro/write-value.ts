@@ -180,7 +180,7 @@ function findMisspelling(type: RecordType, value: Fields): string | null {
     const spellings = spellingsByRecord.get(type) ?? spellingsOf(type.fields.keys());
     spellingsByRecord.set(type, spellings);
     const similar = spellings.get(plainSpelling(key));
-    const intended = similar?.find((name) => fieldOf(value, name) === undefined);
+    const intended = similar?.find((name) => !(name in value));
     if (intended === undefined) continue;
     return `The field ${quoted(key)} of ${type.name} must be set as ${intended}`;
   }

@@ -68,7 +68,7 @@ function checkRecord(record: OutgoingRecord<unknown, unknown>, partitionCount: n
 function encode(topic: Topic, side: RecordSide, value: unknown): Bytes | null {
   if (value === null) return null;
   const serde = serdeOf(topic, side);
-  if (side === "key" && serde !== undefined) return copyOf(serializeKey(serde, value, "refuse"));
+  if (side === "key" && serde !== undefined) return copyOf(serializeKey(serde, value));
   const bytes = serde === undefined ? value : payloadOf(serde).serialize(value);
   if (typeof bytes === "string") return copyOf(checkedText(bytes));
   if (bytes instanceof Uint8Array) return copyOf(bytes);

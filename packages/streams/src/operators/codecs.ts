@@ -1,7 +1,7 @@
 // Codecs convert values to the text of stores and repartition topics. The text of a value
 // never contains a line break, so an entry can hold a list of values.
 
-import { quoted, utf8Encode } from "@sordini/base";
+import { quoted, serializingKey, utf8Encode } from "@sordini/base";
 import type { Bytes, Serde } from "@sordini/client";
 import type { Message, Original } from "../contracts/operator.ts";
 import { parseExtended, stringifyExtended } from "./extended-json.ts";
@@ -79,11 +79,10 @@ export function serializeWith(serde: AnySerde | undefined, value: unknown): Byte
   return checkedBytes(serde === undefined ? value : payloadOf(serde).serialize(value));
 }
 
-/** Serializes a key. `undeclared` says what `json(schema)` does with undeclared fields. */
-export function serializeKey(serde: AnySerde, key: unknown, undeclared: "refuse" | "keep"): Bytes {
-  const payload = payloadOf(serde);
-  if (payload.serializeKey === undefined || key === undefined) return serializeWith(serde, key);
-  return checkedBytes(payload.serializeKey(key, undeclared));
+/** Serializes a key that the application has made. `json(schema)` requires its stored form. */
+export function serializeKey(serde: AnySerde, key: unknown): Bytes {
+  if (key === undefined) throw undefinedError();
+  return checkedBytes(serializingKey(payloadOf(serde), key));
 }
 
 function checkedBytes(bytes: unknown): Bytes {

@@ -3,7 +3,15 @@
 import { escapedBytesOf, utf8DecodeEscaped } from "@sordini/base";
 import { type Bytes, type Serde, string } from "@sordini/client";
 import type { Keyed } from "../contracts/operator.ts";
-import { type AnySerde, bufferOf, checkedText, payloadOf, serializeKey } from "./codecs.ts";
+import {
+  type AnySerde,
+  bufferOf,
+  checkedText,
+  copied,
+  payloadOf,
+  serializeKey,
+  serializeWith,
+} from "./codecs.ts";
 
 /** Converts keys to the text of stores. */
 export interface KeyCodec {
@@ -14,6 +22,8 @@ export interface KeyCodec {
   /** Returns well-formed text that no other key has, or throws. */
   encode(keyed: Keyed): string;
   decode(text: string): Keyed;
+  /** Wraps the key of a query, which need not be in its stored form. */
+  ofQuery(key: unknown): Keyed;
 }
 
 /** The serde of keys that have none. It reads UTF-8 as text, and escapes any other key. */
@@ -45,6 +55,7 @@ export const textKeys: KeyCodec = {
     if (!text.startsWith(hexPrefix)) return keyedBy(text);
     return keyedBy(losslessText.deserialize(Buffer.from(text.slice(hexPrefix.length), "hex")));
   },
+  ofQuery: keyedBy,
 };
 
 export function isText(serde: AnySerde): boolean {
@@ -53,7 +64,7 @@ export function isText(serde: AnySerde): boolean {
 
 export function keyCodecOf(serde: AnySerde): KeyCodec {
   if (isText(serde)) return textKeys;
-  const serialize = ({ key, keyBytes }: Keyed) => keyBytes ?? serializeKey(serde, key, "refuse");
+  const serialize = ({ key, keyBytes }: Keyed) => keyBytes ?? serializeKey(serde, key);
   const layout = serde.preparation?.payloadLayout;
   return {
     description: layout === undefined ? "keys from a serde" : `keys as ${layout}`,
@@ -63,10 +74,11 @@ export function keyCodecOf(serde: AnySerde): KeyCodec {
       const keyBytes = Buffer.from(text, "hex");
       return { key: payloadOf(serde).deserialize(new Uint8Array(keyBytes)), keyBytes };
     },
+    ofQuery: (key) => ({ key, keyBytes: copied(serializeWith(serde, key)) }),
   };
 }
 
-/** Wraps a key that does not come from a record, such as the key of a query. */
+/** Wraps a key that does not come from a record. */
 export function keyedBy(key: unknown): Keyed {
   return { key, keyBytes: null };
 }

@@ -19,7 +19,6 @@ import {
 import { StreamsError } from "../errors.ts";
 import type { TableReader, WindowEntry, WindowReader } from "../types/queries.ts";
 import { decodeTimed, parseStateKey, stateKey, stateKeys } from "./codecs.ts";
-import { keyedBy } from "./keys.ts";
 import { hasPropertyOrder, orderedLike } from "./property-order.ts";
 import { parseSessions } from "./sessions.ts";
 import type { KeyedStore, TableLookup } from "./tables.ts";
@@ -132,12 +131,12 @@ class KeyFinder {
     key: unknown,
     read: (keyed: Keyed) => Promise<T | undefined>,
   ): Promise<{ readonly keyed: Keyed; readonly result: T } | undefined> {
-    const given = keyedBy(key);
+    const given = this.#store.keys.ofQuery(key);
     const result = await read(given);
     if (result !== undefined) return { keyed: given, result };
     if (!hasPropertyOrder(key)) return undefined;
     this.#model ??= await this.#readModel();
-    const keyed = keyedBy(orderedLike(key, this.#model?.key));
+    const keyed = this.#store.keys.ofQuery(orderedLike(key, this.#model?.key));
     if (this.#store.keys.encode(keyed) === this.#store.keys.encode(given)) return undefined;
     const retried = await read(keyed);
     return retried === undefined ? undefined : { keyed, result: retried };

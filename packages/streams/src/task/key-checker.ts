@@ -3,7 +3,7 @@ import type { Keyed } from "../contracts/operator.ts";
 import type { InputRecord, KeyGroup, SourceNode } from "../contracts/plan.ts";
 import type { KeyCheck, KeyPin, PlacedKey } from "../contracts/task.ts";
 import { listed, StreamsError } from "../errors.ts";
-import { bufferOf, copied, haveSameBytes, serializeKey } from "../operators/codecs.ts";
+import { bufferOf, copied, haveSameBytes, serializeWith } from "../operators/codecs.ts";
 import { isPlainObject } from "../operators/property-order.ts";
 import { hashOf } from "./hashes.ts";
 import { KeyConventions } from "./key-conventions.ts";
@@ -69,12 +69,12 @@ export class KeyChecker implements KeyCheck {
     const value = hashOf(shapeOf(key));
     if (this.conventions.ruleOf(subject) === String(value)) return;
     if (!this.conventions.has(subject) && this.conventions.size >= conventionsMax) return;
-    const sortedBytes = copied(serializeKey(serde, sorted, "keep"));
+    const sortedBytes = copied(serializeWith(serde, sorted));
     const pin = { subject, key: hashOf(sortedBytes), value, rules: [String(value)] };
     if (this.conventions.propose(pin)) return;
     // The order has no effect in a format such as Protobuf.
     const reversed = reordered(sorted, (names) => names.reverse());
-    if (haveSameBytes(sortedBytes, serializeKey(serde, reversed, "keep"))) return;
+    if (haveSameBytes(sortedBytes, serializeWith(serde, reversed))) return;
     throw new TypeError(
       `The key ${quoted(bufferOf(keyBytes).toString())} has its properties in another order than ` +
         `earlier keys, so it could miss an equal key in ${listed(keyGroup.topics)}. Call keyBy ` +

@@ -67,17 +67,17 @@ function keyWriter({ keySources }: Outlet, serde: AnySerde): (keyed: Keyed) => B
   const isSameSerde = keySources.every((source) => source.serde === serde);
   return ({ key, keyBytes }) => {
     const isKept = keyBytes !== null && (isSameSerde || isEncodingOf(serde, key, keyBytes));
-    return isKept ? keyBytes : serializeKey(serde, key, "refuse");
+    return isKept ? keyBytes : serializeKey(serde, key);
   };
 }
 
 /** Returns whether `serde` reads the bytes as a key that it writes like `key`. */
 function isEncodingOf(serde: AnySerde, key: unknown, keyBytes: Bytes): boolean {
-  const own = copied(serializeKey(serde, key, "keep"));
+  const own = copied(serializeWith(serde, key));
   if (haveSameBytes(own, keyBytes)) return true;
   try {
     const reread = payloadOf(serde).deserialize(bufferOf(keyBytes));
-    return haveSameBytes(serializeKey(serde, reread, "keep"), own);
+    return haveSameBytes(serializeWith(serde, reread), own);
   } catch {
     // The sink's serde cannot read the source's format, so the key is converted.
     return false;

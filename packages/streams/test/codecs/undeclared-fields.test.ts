@@ -1,5 +1,4 @@
 import { json, string } from "@sordini/client";
-import { type } from "arktype";
 import * as v from "valibot";
 import { expect, test } from "vitest";
 import { testDriver, topology } from "../../src/index.ts";
@@ -39,20 +38,27 @@ test("a new key with an undeclared field is refused", async () => {
     return { users: table(typed) };
   });
   const driver = testDriver(app);
-  await expect(driver.send(typed, { key: row, value: user })).rejects.toThrow("does not declare");
-  await expect(driver.tables.users.get(row)).rejects.toThrow("does not declare");
-  await expect(driver.send(rows, { key: "a", value: row })).rejects.toThrow("does not declare");
+  await expect(driver.send(typed, { key: row, value: user })).rejects.toThrow(
+    "as its schema stores it",
+  );
+  await expect(driver.send(rows, { key: "a", value: row })).rejects.toThrow(
+    "as its schema stores it",
+  );
 });
 
-test("a stored key keeps its undeclared fields in a join and in a sink", async () => {
-  const key = () => json(type({ id: "string" }));
-  const app = topology("app", ({ stream, table }) => {
-    stream({ name: "in", key: key() })
-      .join(table({ name: "table", key: key() }), (value) => value)
-      .to({ name: "out", key: key() });
+test("a query finds a key that is not in its stored form", async () => {
+  const key = json(v.object({ tenant: v.pipe(v.string(), v.trim()), id: v.number() }));
+  const users = { name: "users", key, value: string } as const;
+  const driver = testDriver(topology("app", ({ table }) => ({ users: table(users) })));
+  await driver.send(users, { key: { tenant: "acme", id: 1 }, value: "Ada" });
+  expect(await driver.tables.users.get({ id: 1, tenant: " acme" })).toBe("Ada");
+});
+
+test("a stored key keeps its bytes in a sink whose schema would store it differently", async () => {
+  const app = topology("app", ({ stream }) => {
+    stream({ name: "in", key: json(User) }).to({ name: "out", key: json(User) });
   });
   const driver = testDriver(app);
-  for (const name of ["table", "in"])
-    await driver.send(name, { key: JSON.stringify(row), value: "v" });
+  await driver.send("in", { key: JSON.stringify(row), value: "v" });
   expect(driver.read("out")).toMatchObject([{ key: JSON.stringify(row) }]);
 });

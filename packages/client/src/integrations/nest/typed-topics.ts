@@ -42,7 +42,7 @@ function hasMessageFields(data: unknown): data is Sides {
  */
 function isValueOf(given: Serde<never, unknown> | undefined, data: Sides): boolean {
   // Only these serdes have a schema.
-  const serde = given?.payload ?? (given?.serializeKey && given);
+  const serde = given?.payload;
   if (serde === undefined) return false;
   const isTombstone = data.value === null && data.key !== undefined;
   if (isTombstone) return false;

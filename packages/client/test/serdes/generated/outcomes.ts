@@ -1,4 +1,5 @@
 // Describes what the serdes do with generated schemas and values.
+import { serializingKey } from "@sordini/base";
 import type { json, Serde } from "../../../src/index.ts";
 import type { avro } from "../../../src/serdes/avro.ts";
 import type { jsonSchema } from "../../../src/serdes/json-schema.ts";
@@ -37,9 +38,9 @@ export function outcomesOf(serdes: Serdes, format: Format, seed: number): string
   if (generated === undefined) return outcomes;
   const serde = generated.schema.payload ?? generated.schema;
   const read = (bytes: Uint8Array) => attempt(() => serde.deserialize(bytes), describe);
-  const write = (value: unknown) =>
+  const write = (key: unknown) =>
     attempt(
-      () => Buffer.from(serde.serialize(value)),
+      () => Buffer.from(serializingKey(serde, key)),
       (bytes) => bytes.toString("hex"),
     );
   for (let count = 0; count < 8; count++) {

@@ -1,0 +1,136 @@
+// Compares a value with what a schema or a reader has made of it.
+import { isDeepStrictEqual } from "node:util";
+import { jsonDepthMax } from "@sordini/schemas/format";
+import { stringifyWithBigints } from "./json-bigints.ts";
+import { type Change, checkDepth, hasToJson, inside, isRecord } from "./json-text.ts";
+
+type Members = Readonly<Record<string | number, unknown>>;
+
+/** Some fields of one object in a value. */
+export interface Fields {
+  readonly path: Change["path"];
+  readonly object: object;
+  readonly names: readonly string[];
+}
+
+/**
+ * Returns whether two values have the same content. It is faster than `findDifference`, and returns
+ * false for distinct objects other than plain ones and arrays.
+ */
+export function hasSameContent(value: unknown, other: unknown, depth = 0): boolean {
+  if (value === other) return true;
+  if (typeof value !== "object" || typeof other !== "object") return false;
+  if (value === null || other === null || depth > jsonDepthMax) return false;
+  if (Array.isArray(value)) {
+    if (!Array.isArray(other) || value.length !== other.length) return false;
+    for (let index = 0; index < value.length; index++) {
+      if (!hasSameContent(value[index], other[index], depth + 1)) return false;
+    }
+    return true;
+  }
+  if (Object.getPrototypeOf(value) !== Object.prototype) return false;
+  if (Object.getPrototypeOf(other) !== Object.prototype) return false;
+  let surplus = 0;
+  for (const key in value) {
+    const part = (other as Members)[key];
+    if (part === undefined && !(key in other)) return false;
+    const own = (value as Members)[key];
+    if (own !== part && !hasSameContent(own, part, depth + 1)) return false;
+    surplus--;
+  }
+  for (const _ in other) surplus++;
+  return surplus === 0;
+}
+
+/**
+ * Returns the first part of `sent` that `received` has with other data, or null. An undefined field
+ * equals a missing one, two functions are equal, and a class instance is compared by its fields.
+ */
+export function findDifference(sent: unknown, received: unknown): Change | null {
+  if (hasSameContent(sent, received)) return null;
+  if (typeof sent === "function" && typeof received === "function") return null;
+  const steps = stepsInto(sent, received);
+  if (steps === null) return isSameLeaf(sent, received) ? null : { path: [], value: sent };
+  for (const step of steps) {
+    const change = findDifference((sent as Members)[step], (received as Members)[step]);
+    if (change !== null) return inside(step, change);
+  }
+  return null;
+}
+
+/** Returns the indexes or names by which two values are compared, or null if they have none. */
+function stepsInto(sent: unknown, received: unknown): Iterable<string | number> | null {
+  if (Array.isArray(sent) && Array.isArray(received)) {
+    return sent.length === received.length ? sent.keys() : null;
+  }
+  if (!isRecord(sent) || !isRecord(received) || hasToJson(sent)) return null;
+  const names = Object.keys({ ...sent, ...received });
+  return names.length === 0 ? null : names;
+}
+
+function isSameLeaf(sent: unknown, received: unknown): boolean {
+  if (sent instanceof Date) return received instanceof Date && +sent === +received;
+  if (hasToJson(sent)) {
+    return hasToJson(received) && stringifyWithBigints(sent) === stringifyWithBigints(received);
+  }
+  // The fields of a class may be private, and then JSON has none of them.
+  if (isRecord(sent)) return isRecord(received) && !isInstance(sent);
+  return isDeepStrictEqual(sent, received);
+}
+
+function isInstance(object: object): boolean {
+  return ![Object.prototype, null].includes(Object.getPrototypeOf(object));
+}
+
+/** Returns whether an object of a schema's input has `toJSON`, and has a part in the output. */
+export function hasModel(input: unknown, output: unknown): boolean {
+  let isFound = false;
+  visitObjects(input, output, (object) => {
+    isFound ||= hasToJson(object);
+  });
+  return isFound;
+}
+
+/** Lists the fields of `whole` that have a value, and that `part` lacks. */
+export function findLeftOut(whole: unknown, part: unknown): Fields[] {
+  return findFields(whole, part, (name, counterpart) => counterpart[name] === undefined);
+}
+
+/** Lists the defined fields that pass a test, in the objects that `value` and `other` both have. */
+export function findFields(
+  value: unknown,
+  other: unknown,
+  test: (name: string, counterpart: Members) => boolean,
+): Fields[] {
+  const found: Fields[] = [];
+  visitObjects(value, other, (object, counterpart, path) => {
+    let names: string[] | undefined;
+    for (const name of Object.keys(object)) {
+      if (test(name, counterpart) && object[name] !== undefined) (names ??= []).push(name);
+    }
+    if (names !== undefined) found.push({ path: [...path], object, names });
+  });
+  return found;
+}
+
+/** Visits each object of `value` that has a counterpart in `other`. The path changes afterwards. */
+function visitObjects(
+  value: unknown,
+  other: unknown,
+  visit: (object: Members, counterpart: Members, path: Change["path"]) => void,
+  path: Change["path"] = [],
+): void {
+  if (typeof value !== "object" || typeof other !== "object") return;
+  checkDepth(path.length);
+  const isArray = Array.isArray(value) && Array.isArray(other);
+  if (!isArray && !(isRecord(value) && isRecord(other))) return;
+  const [object, counterpart] = [value as Members, other as Members];
+  if (!isArray) visit(object, counterpart, path);
+  if (hasToJson(counterpart)) return;
+  for (const step of isArray ? other.keys() : Object.keys(counterpart)) {
+    if (typeof counterpart[step] !== "object") continue;
+    path.push(step);
+    visitObjects(object[step], counterpart[step], visit, path);
+    path.pop();
+  }
+}

@@ -1,0 +1,209 @@
+// The serde of `json(schema)`. A record stores what readers get, which is the schema's output. Each
+// reader runs the schema again, so the serde stores only what then reads back the same
+// (docs/design/sdk.md#serdes).
+import { bounded, isSerializingKey, quoted } from "@sordini/base";
+import { isDeeperThan, isStackOverflow, nestingDepthMax } from "@sordini/schemas/format";
+import { refusesMisspellings } from "@sordini/schemas/spelling";
+import { SerializationError } from "../errors.ts";
+import type { Serde } from "../types/serde.ts";
+import type { SchemaIssue, SchemaResult, StandardSchema } from "../types/standard-schema.ts";
+import { stringifyWithBigints } from "./json-bigints.ts";
+import { findDifference, findLeftOut, hasModel, hasSameContent } from "./json-comparison.ts";
+import {
+  describeAt,
+  findNonJson,
+  hasLargeNumber,
+  isPlainJson,
+  jsonTextOf,
+  parseExactJson,
+  parseJson,
+  refuseChange,
+  refuseRounding,
+  restoreBigints,
+} from "./json-text.ts";
+import { refuseMisspelled } from "./misspelled-fields.ts";
+import { deleteUnknownKeys } from "./unknown-keys.ts";
+
+/** The public methods of Zod's and ArkType's schemas that Standard Schema lacks. */
+interface Schema extends StandardSchema {
+  safeEncode?(output: unknown): { readonly success: boolean; readonly data?: unknown };
+  onDeepUndeclaredKey?(behavior: "delete"): StandardSchema;
+}
+
+/** Returns the part of a value that may be stored. */
+type Fit = (value: unknown) => unknown;
+
+interface Writer {
+  readonly schema: Schema;
+  /** The same schema, except that ArkType's also deletes undeclared fields, as the others do. */
+  readonly closed: StandardSchema;
+  readonly fit: Fit;
+}
+
+/** A transform that reads the clock must not fail the one send during which the clock ticks. */
+const attemptsMax = 5;
+
+/** Returns the serde of `json(schema)`. Each value passes through `fit` before it is stored. */
+export function standardJson(schema: Schema, fit: Fit = (value) => value): Serde<unknown> {
+  let writer: Writer | undefined;
+  const serde: Serde<unknown> = {
+    serialize(value) {
+      try {
+        writer ??= { schema, closed: schema.onDeepUndeclaredKey?.("delete") ?? schema, fit };
+        return write(writer, value);
+      } catch (error) {
+        throw explainOverflow(error);
+      }
+    },
+    deserialize(bytes) {
+      try {
+        return outputOf(read(schema, jsonTextOf(bytes)));
+      } catch (error) {
+        throw explainOverflow(error);
+      }
+    },
+  };
+  // If the property were enumerable, the method in `{ ...serde, serialize }` would be ignored.
+  return Object.defineProperty(serde, "payload", { value: serde });
+}
+
+/** A schema's library sees a value first, and may overflow the stack below our own limit. */
+function explainOverflow(cause: unknown): unknown {
+  if (!isStackOverflow(cause)) return cause;
+  return new SerializationError(`the value is ${tooDeepForSchema}`, { cause });
+}
+
+const tooDeepForSchema = "circular, or too deep for its schema's library";
+
+function write(writer: Writer, value: unknown, attempt = 1): string {
+  const { schema, closed, fit } = writer;
+  const isKey = isSerializingKey();
+  let input = fit(value);
+  let output = outputOf(validate(closed, input));
+  // Usually the schema has changed nothing, and then it has already read the stored form.
+  if (!isKey && hasSameContent(value, output) && isPlainJson(output)) return JSON.stringify(output);
+  // A schema reads the properties of an ORM's model, which its `toJSON` may mask or hide.
+  if (hasModel(input, output)) {
+    input = parseExactJson(stringifyWithBigints(input));
+    output = outputOf(validate(closed, input), "the result of toJSON does not match the schema");
+  }
+  const stored = fit(encode(schema, output));
+  refuseMisspelled(value, findLeftOut(value, stored), (each) => validate(schema, each));
+  if (closed !== schema) refuseUndeclared({ open: outputOf(validate(schema, input)), output });
+  const text = stringifyWithBigints(stored);
+  const problem = checkReadBack(schema, text, output);
+  if (problem !== null) {
+    if (attempt < attemptsMax) return write(writer, value, attempt + 1);
+    throw problem;
+  }
+  if (isKey && text !== stringifyWithBigints(input)) throw changedKey(text);
+  return text;
+}
+
+/** Reverses Zod's codecs. Any other output is its own stored form, if it reads back the same. */
+function encode(schema: Schema, output: unknown): unknown {
+  try {
+    const result = schema.safeEncode?.(output);
+    return result?.success === true ? result.data : output;
+  } catch (error) {
+    // Zod throws this at a transform, which has no reverse.
+    if ((error as Error).name === "ZodEncodeError") return output;
+    throw error;
+  }
+}
+
+/**
+ * ArkType's output keeps undeclared fields, and its schemas do not say whether their authors want
+ * those. Storing one could leak it, and deleting one would take it from the readers.
+ */
+function refuseUndeclared({ open, output }: { open: unknown; output: unknown }): void {
+  const [first] = findLeftOut(open, output);
+  if (first === undefined || !refusesMisspellings()) return;
+  const field = quoted([...first.path, first.names[0]].join("."));
+  throw new SerializationError(
+    `the ArkType schema does not declare the field ${field}. To leave such fields out, use ` +
+      'json(Schema.onDeepUndeclaredKey("delete")). To store them, add "[string]": "unknown" to ' +
+      "their object.",
+  );
+}
+
+const oneWayAdvice =
+  "A record stores the schema's output, and each reader runs the schema on it again. " +
+  "Replace a one-way transform with z.codec(), or send with the schema before the transform, " +
+  "as in json(Schema.in), and keep the transform for readers. Hash or encrypt a value before " +
+  "you send it. A default must be valid input, and a Date needs z.coerce.date().";
+
+/** Returns an error unless a reader of `text` gets `output`. */
+function checkReadBack(schema: Schema, text: string, output: unknown): SerializationError | null {
+  let received: unknown;
+  try {
+    received = outputOf(read(schema, text), "it is invalid");
+  } catch (cause) {
+    if (isStackOverflow(cause)) throw cause;
+    const reason = (cause as Error).message;
+    const message = `the value could not be read back, because ${reason}. ${oneWayAdvice}`;
+    return new SerializationError(message, { cause });
+  }
+  const change = findDifference(output, received);
+  if (change === null) return null;
+  const isLostByJson = findNonJson(change.value, Number.isFinite)?.path.length === 0;
+  if (isLostByJson && change.value !== undefined) refuseChange(change);
+  return new SerializationError(
+    `the value${describeAt(change.path)} would be read back differently. ${oneWayAdvice}`,
+  );
+}
+
+/** The message leaves out the key as it was given, because an undeclared field may be a secret. */
+function changedKey(text: string): SerializationError {
+  return new SerializationError(
+    `a key's bytes choose its partition, so it must be sent exactly as its schema stores it: ` +
+      `${bounded(text)}. Send it with these fields and values, in this order. If the topic ` +
+      "already has keys in the form that you sent, keep their bytes with the key serde json<Key>().",
+  );
+}
+
+/** The schema first gets large integers as bigints, so that it can keep or ignore them. */
+function read(schema: StandardSchema, text: string): SchemaResult<unknown> {
+  const value = parseJson(text);
+  if (!hasLargeNumber(value)) return validateKnownKeys(schema, value);
+  const exact = validateKnownKeys(schema, restoreBigints(value, text));
+  if (exact.issues === undefined) return exact;
+  refuseRounding(text);
+  return validateKnownKeys(schema, parseJson(text));
+}
+
+function validateKnownKeys(schema: StandardSchema, value: unknown): SchemaResult<unknown> {
+  const result = validate(schema, value);
+  if (result.issues === undefined || !deleteUnknownKeys(value, result.issues)) return result;
+  return validate(schema, value);
+}
+
+function validate(schema: StandardSchema, value: unknown): SchemaResult<unknown> {
+  const result = schema["~standard"].validate(value);
+  if (result instanceof Promise) {
+    result.catch(() => {}); // Avoid an unhandled rejection.
+    // Zod also returns a promise if it has overflowed the stack.
+    if (isDeeperThan(value, nestingDepthMax)) {
+      throw new SerializationError(`the value is ${tooDeepForSchema}`);
+    }
+    throw new SerializationError(
+      "the schema validates asynchronously, but a serde must be synchronous",
+    );
+  }
+  return result;
+}
+
+function outputOf(
+  result: SchemaResult<unknown>,
+  problem = "the value does not match its schema",
+): unknown {
+  if (result.issues === undefined) return result.value;
+  const issues = result.issues.map(describeIssue).join("; ");
+  throw new SerializationError(`${problem}: ${issues}`);
+}
+
+function describeIssue({ message, path }: SchemaIssue): string {
+  if (path === undefined || path.length === 0) return message;
+  const keys = path.map((segment) => String(typeof segment === "object" ? segment.key : segment));
+  return `${keys.join(".")}: ${message}`;
+}

@@ -1,0 +1,223 @@
+// `json(schema)` stores what readers get, and a key must already be in that form.
+import { createHash } from "node:crypto";
+import { type } from "arktype";
+import * as fc from "fast-check";
+import * as v from "valibot";
+import { describe, expect, test } from "vitest";
+import { z } from "zod";
+import { json, type Serde, type StandardSchema } from "../../src/index.ts";
+import { contentOf } from "../../src/producer/content.ts";
+import { jsonSchema } from "../../src/serdes/json-schema.ts";
+
+type AnySerde = Serde<never, unknown>;
+
+const stored = (serde: AnySerde, value: unknown) =>
+  contentOf({ name: "t", value: serde }, { value }).value as string;
+const storedKey = (serde: AnySerde, key: unknown) =>
+  contentOf({ name: "t", key: serde }, { key, value: null }).key as string;
+const read = (serde: AnySerde, text: string) => serde.payload!.deserialize(Buffer.from(text));
+
+/** One schema in three libraries, and its valid inputs, which have undeclared fields. */
+interface Shape {
+  readonly Zod: z.ZodType;
+  readonly Valibot: v.GenericSchema;
+  readonly ArkType: type.Any;
+  readonly input: fc.Arbitrary<unknown>;
+}
+
+const mask = (card: string) => card.slice(-4).padStart(8, "*");
+const toDate = (text: string) => new Date(text);
+const text = fc.constantFrom("a", " a", "A ", "b", "é😀", "");
+const transformed = (change: (text: string) => unknown, input: Shape["input"]): Shape => ({
+  Zod: z.string().transform(change),
+  Valibot: v.pipe(v.string(), v.transform(change)),
+  ArkType: type("string").pipe((each) => change(each)),
+  input,
+});
+const leaves: Shape[] = [
+  { Zod: z.string(), Valibot: v.string(), ArkType: type("string"), input: text },
+  { Zod: z.number(), Valibot: v.number(), ArkType: type("number"), input: fc.nat(2) },
+  transformed((each) => each.trim().toLowerCase(), text),
+  transformed(mask, fc.constantFrom("secret-1234", "****1234")),
+  transformed(toDate, fc.constantFrom("2025-01-01", "2025-01-01T00:00:00.000Z")),
+];
+
+function objectOf(fields: [name: string, shape: Shape, isRequired: boolean][]): Shape {
+  const zod: Record<string, z.ZodType> = {};
+  const valibot: v.ObjectEntries = {};
+  const ark: Record<string, unknown> = {};
+  const inputs: Record<string, Shape["input"]> = {
+    hash: fc.constant("secret"),
+    version: fc.constant(1),
+  };
+  for (const [name, shape, isRequired] of fields) {
+    zod[name] = isRequired ? shape.Zod : shape.Zod.optional();
+    valibot[name] = isRequired ? shape.Valibot : v.optional(shape.Valibot);
+    ark[isRequired ? name : `${name}?`] = shape.ArkType;
+    inputs[name] = shape.input;
+  }
+  const requiredKeys = fields.filter(([, , isRequired]) => isRequired).map(([name]) => name);
+  return {
+    Zod: z.object({ version: z.number().default(1), ...zod }),
+    Valibot: v.object({ version: v.optional(v.number(), 1), ...valibot }),
+    ArkType: type.raw({ version: "number = 1", ...ark }),
+    input: fc.record(inputs, { requiredKeys }).chain(shuffled),
+  };
+}
+
+function shuffled(object: object) {
+  const entries = Object.entries(object);
+  return fc.shuffledSubarray(entries, { minLength: entries.length }).map(Object.fromEntries);
+}
+
+const { object: shapes } = fc.letrec<{ any: Shape; object: Shape }>((tie) => ({
+  any: fc.oneof(
+    { maxDepth: 2 },
+    fc.constantFrom(...leaves),
+    tie("object"),
+    tie("object").map((item) => ({
+      Zod: z.array(item.Zod.nullable()),
+      Valibot: v.array(v.nullable(item.Valibot)),
+      ArkType: item.ArkType.or("null").array(),
+      input: fc.array(fc.option(item.input), { maxLength: 2 }),
+    })),
+  ),
+  object: fc
+    .uniqueArray(fc.tuple(fc.constantFrom("tenant", "id", "at"), tie("any"), fc.boolean()), {
+      selector: ([name]) => name,
+      maxLength: 3,
+    })
+    .map(objectOf),
+}));
+
+function reversed(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(reversed);
+  if (typeof value !== "object" || value === null) return value;
+  const entries = Object.entries(value).map(([name, part]) => [name, reversed(part)]);
+  return Object.fromEntries(entries.toReversed());
+}
+
+describe.each(["Zod", "Valibot", "ArkType"] as const)("with %s", (library) => {
+  const schemaOf = (shape: Shape): StandardSchema =>
+    library === "ArkType" ? shape.ArkType.onDeepUndeclaredKey("delete") : shape[library];
+  const samples = shapes.chain((shape) => fc.tuple(fc.constant(shape), shape.input));
+
+  test("a value reads back as the schema's output, and has no undeclared field", async () => {
+    const property = fc.property(samples, ([shape, value]) => {
+      const schema = schemaOf(shape);
+      const bytes = stored(json(schema), value);
+      const output = (schema["~standard"].validate(value) as { value: unknown }).value;
+      expect(read(json(schema), bytes)).toEqual(output);
+      expect(JSON.parse(bytes)).toEqual(JSON.parse(JSON.stringify(output)));
+      expect(bytes).not.toContain("secret");
+    });
+    await fc.assert(property);
+  });
+
+  test("of all keys that readers get as equal, exactly one form is accepted", async () => {
+    const property = fc.property(samples, ([shape, key]) => {
+      const serde = json(schemaOf(shape));
+      const storedForm: unknown = JSON.parse(stored(serde, key));
+      const bytes = JSON.stringify(storedForm);
+      expect(storedKey(serde, storedForm)).toBe(bytes);
+      for (const other of [key, reversed(storedForm)]) {
+        if (JSON.stringify(other) === bytes) continue;
+        expect(() => storedKey(serde, other)).toThrow("exactly as its schema stores it");
+      }
+    });
+    await fc.assert(property);
+  });
+});
+
+test("the remedy for a refused key keeps its bytes, and a wrapped serde refuses it too", () => {
+  const key = { id: 1, tenant: "acme" };
+  const serde = json(z.object({ tenant: z.string(), id: z.number() }));
+  const wrapped = { ...serde, serialize: (each: typeof key) => serde.serialize(each) };
+  for (const each of [serde, wrapped]) {
+    expect(() => storedKey(each, key)).toThrow(/it: {"tenant":"acme","id":1}\..*json<Key>\(\)/);
+  }
+  expect(storedKey(json<typeof key>(), key)).toBe('{"id":1,"tenant":"acme"}');
+  expect(stored(serde, key)).toBe(JSON.stringify(key, ["tenant", "id"]));
+});
+
+test("a codec is stored through its encoder, even if it could read its own output", () => {
+  const day = z.codec(z.string(), z.date(), {
+    decode: toDate,
+    encode: (date) => date.toISOString().slice(0, 10),
+  });
+  const euros = z.codec(z.int(), z.number(), {
+    decode: (cents) => cents / 100,
+    encode: (value) => Math.round(value * 100),
+  });
+  const Sale = z.object({ day, euros, isPaid: z.stringbool() });
+  for (const serde of [json(Sale), jsonSchema(Sale)]) {
+    const bytes = stored(serde, { day: "2025-01-01", euros: 1999, isPaid: "yes", hash: "secret" });
+    expect(bytes).toBe('{"day":"2025-01-01","euros":1999,"isPaid":"true"}');
+    expect(read(serde, bytes)).toEqual({ day: toDate("2025-01-01"), euros: 19.99, isPaid: true });
+    expect(storedKey(serde, JSON.parse(bytes))).toBe(bytes);
+  }
+});
+
+test("jsonSchema does not store a computed field that its registered schema forbids", () => {
+  const Order = z.object({ n: z.number() }).transform((each) => ({ ...each, total: each.n * 2 }));
+  expect(stored(json(Order), { n: 1 })).toBe('{"n":1,"total":2}');
+  expect(stored(jsonSchema(Order), { n: 1 })).toBe('{"n":1}');
+});
+
+class Box {
+  readonly #n: unknown;
+  constructor(n: unknown) {
+    this.#n = n;
+  }
+  read() {
+    return this.#n;
+  }
+}
+const hash = (each: string) => createHash("sha256").update(each).digest("hex");
+
+test.each<[string, z.ZodType, unknown]>([
+  ["changes the type", z.string().transform(Number), "5"],
+  ["changes its own output", z.string().transform(hash), "ada"],
+  ["renames", z.object({ a: z.string().optional() }).transform(({ a }) => ({ b: a })), { a: "x" }],
+  ["throws for its output", z.string().transform((each) => JSON.parse(each)), '"x"'],
+  ["is random", z.object({}).transform(() => ({ n: Math.random() })), {}],
+  ["returns a Set", z.array(z.string()).transform((all) => new Set(all)), ["a"]],
+  ["returns nothing", z.string().transform(() => {}), "a"],
+  [
+    "hides its input",
+    z
+      .object({ n: z.unknown() })
+      .partial()
+      .transform(({ n }) => new Box(n)),
+    { n: 1 },
+  ],
+])("a transform that %s is refused, and can move to the readers", (_name, schema, value) => {
+  expect(() => stored(json(schema), value)).toThrow("as in json(Schema.in)");
+  const bytes = stored(json((schema as z.ZodPipe).in), value);
+  expect(bytes).toBe(JSON.stringify(value));
+  expect(typeof read(json(schema), bytes)).toBe(typeof schema.parse(value));
+});
+
+test("a default that is no valid input is refused", () => {
+  const serde = json(z.object({ note: z.string().min(1).default("") }));
+  expect(() => stored(serde, {})).toThrow(/note: Too small.*A default must be valid input/);
+});
+
+test("a transform may return an instance, or read a clock that ticks during a send", () => {
+  class Order {
+    readonly id: string;
+    constructor(id: string) {
+      this.id = id;
+    }
+  }
+  const instances = json(z.object({ id: z.string() }).transform(({ id }) => new Order(id)));
+  expect(read(instances, stored(instances, { id: "1" }))).toStrictEqual(new Order("1"));
+  const times = [1, 2];
+  const clocked = json(z.object({}).transform(() => ({ atMs: times.shift() ?? 2 })));
+  expect(stored(clocked, {})).toBe('{"atMs":2}');
+});
+
+test("a record that holds a schema's input is read through its transforms", () => {
+  const Payment = z.object({ card: z.string().transform(mask), n: z.string().transform(Number) });
+  expect(read(json(Payment), '{"n":"5","card":"42421234"}')).toEqual({ card: "****1234", n: 5 });
+});
