@@ -85,9 +85,10 @@ function isInstance(object: object): boolean {
 /** Returns whether an object of a schema's input has `toJSON`, and has a part in the output. */
 export function hasModel(input: unknown, output: unknown): boolean {
   let isFound = false;
-  visitObjects(input, output, (object) => {
+  const visit = (object: Members): void => {
     isFound ||= hasToJson(object);
-  });
+  };
+  visitObjects(input, output, { visit, path: [] });
   return isFound;
 }
 
@@ -103,34 +104,36 @@ export function findFields(
   test: (name: string, counterpart: Members) => boolean,
 ): Fields[] {
   const found: Fields[] = [];
-  visitObjects(value, other, (object, counterpart, path) => {
+  const visit: Walk["visit"] = (object, counterpart, path) => {
     let names: string[] | undefined;
     for (const name of Object.keys(object)) {
       if (test(name, counterpart) && object[name] !== undefined) (names ??= []).push(name);
     }
     if (names !== undefined) found.push({ path: [...path], object, names });
-  });
+  };
+  visitObjects(value, other, { visit, path: [] });
   return found;
 }
 
-/** Visits each object of `value` that has a counterpart in `other`. The path changes afterwards. */
-function visitObjects(
-  value: unknown,
-  other: unknown,
-  visit: (object: Members, counterpart: Members, path: Change["path"]) => void,
-  path: Change["path"] = [],
-): void {
-  if (typeof value !== "object" || typeof other !== "object") return;
-  checkDepth(path.length);
+interface Walk {
+  readonly visit: (object: Members, counterpart: Members, path: Change["path"]) => void;
+  /** The path of the current object. It changes during the walk. */
+  readonly path: Change["path"];
+}
+
+/** Visits each object of `value` that has a counterpart in `other`. */
+function visitObjects(value: unknown, other: unknown, walk: Walk): void {
   const isArray = Array.isArray(value) && Array.isArray(other);
   if (!isArray && !(isRecord(value) && isRecord(other))) return;
+  const { visit, path } = walk;
+  checkDepth(path.length);
   const [object, counterpart] = [value as Members, other as Members];
   if (!isArray) visit(object, counterpart, path);
   if (hasToJson(counterpart)) return;
   for (const step of isArray ? other.keys() : Object.keys(counterpart)) {
     if (typeof counterpart[step] !== "object") continue;
     path.push(step);
-    visitObjects(object[step], counterpart[step], visit, path);
+    visitObjects(object[step], counterpart[step], walk);
     path.pop();
   }
 }

@@ -129,8 +129,8 @@ function refuseUndeclared({ open, output }: { open: unknown; output: unknown }):
 
 const oneWayAdvice =
   "A record stores the schema's output, and each reader runs the schema on it again. " +
-  "Replace a one-way transform with z.codec(), or send with the schema before the transform, " +
-  "as in json(Schema.in), and keep the transform for readers. Hash or encrypt a value before " +
+  "Replace a one-way transform with z.codec(), or send with a schema that lacks it, such as " +
+  "json(z.input(Schema)), and keep the transform for readers. Hash or encrypt a value before " +
   "you send it. A default must be valid input, and a Date needs z.coerce.date().";
 
 /** Returns an error unless a reader of `text` gets `output`. */

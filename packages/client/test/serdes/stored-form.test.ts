@@ -176,7 +176,7 @@ class Box {
 const hash = (each: string) => createHash("sha256").update(each).digest("hex");
 
 test.each<[string, z.ZodType, unknown]>([
-  ["changes the type", z.string().transform(Number), "5"],
+  ["changes the type", z.object({ n: z.string().transform(Number) }), { n: "5" }],
   ["changes its own output", z.string().transform(hash), "ada"],
   ["renames", z.object({ a: z.string().optional() }).transform(({ a }) => ({ b: a })), { a: "x" }],
   ["throws for its output", z.string().transform((each) => JSON.parse(each)), '"x"'],
@@ -192,8 +192,8 @@ test.each<[string, z.ZodType, unknown]>([
     { n: 1 },
   ],
 ])("a transform that %s is refused, and can move to the readers", (_name, schema, value) => {
-  expect(() => stored(json(schema), value)).toThrow("as in json(Schema.in)");
-  const bytes = stored(json((schema as z.ZodPipe).in), value);
+  expect(() => stored(json(schema), value)).toThrow("such as json(z.input(Schema))");
+  const bytes = stored(json(z.input(schema)), value);
   expect(bytes).toBe(JSON.stringify(value));
   expect(typeof read(json(schema), bytes)).toBe(typeof schema.parse(value));
 });
