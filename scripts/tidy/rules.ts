@@ -125,7 +125,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     purity: "edge",
     imports: ["base", "model", "records", "compression", "client", "schemas", "streams", "search"],
   },
-  streams: { purity: "edge", imports: ["base", "model", "platform", "client"] },
+  streams: { purity: "edge", imports: ["base", "model", "platform", "compression", "client"] },
   "node-ports": {
     purity: "edge",
     imports: [

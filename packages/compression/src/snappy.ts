@@ -48,6 +48,13 @@ export function snappyDecompress(
   return output.written;
 }
 
+/** Decompresses one raw block, without a native library. Throws MalformedError if it is corrupt. */
+export function snappyDecompressBlock(block: Uint8Array): Uint8Array {
+  const output = new DecoderOutput({ bytesIn: block.length, bytesMax: declaredBytesOf(block) });
+  readBlock(block, output);
+  return output.written;
+}
+
 function declaredBytesOf(block: Uint8Array): number {
   return new ByteReader(block).uvarint();
 }

@@ -1,5 +1,5 @@
-// LevelDB does not verify its checksums when it reads a table file, and `level` has no option for
-// that. So each stored value starts with a CRC-32 of its key and its text.
+// A store's table files are verified only when it is opened. To notice a value that changes later,
+// each stored value starts with a CRC-32 of its key and its text.
 
 import { crc32 } from "node:zlib";
 import { CorruptStoreError } from "./failures.ts";

@@ -2,7 +2,8 @@
 // write batches are numbered. Batch n adds stamp key n, whose value is the stamp, and deletes
 // stamp key n - 1. The first batch also adds stamp key 0, which is never deleted. If batches are
 // lost and later ones survive, either stamp key 0 is missing or the stamp key before the gap
-// remains.
+// remains. If only the last batches are lost, the store catches up from its older stamp. The same
+// holds for the batches in the tables that a truncated manifest no longer lists.
 
 import { Buffer } from "node:buffer";
 import { writeFileSync } from "node:fs";
@@ -26,6 +27,7 @@ import {
   unusableError,
 } from "./failures.ts";
 import { KeyFilter } from "./key-filter.ts";
+import { verifyTables } from "./level-files.ts";
 import type { CacheSection, TextCache } from "./text-cache.ts";
 
 type Database = Level<string | Buffer>;
@@ -66,7 +68,7 @@ export class LevelCopy implements StoreCopy {
   static async open(options: LevelCopyOptions): Promise<LevelCopy> {
     const { path, writeBufferBytes } = options;
     await mkdir(path, { recursive: true, mode: 0o700 });
-    checkFiles(await readdir(path));
+    await checkFiles(path);
     const database: Database = new Level(path, {
       cacheSize: blockCacheBytes,
       writeBufferSize: writeBufferBytes,
@@ -193,12 +195,14 @@ export class LevelCopy implements StoreCopy {
   }
 }
 
-function checkFiles(names: readonly string[]): void {
+async function checkFiles(path: string): Promise<void> {
+  const names = await readdir(path);
   if (names.includes(corruptFlag)) {
     throw new CorruptStoreError("corruption was found while it was last in use");
   }
+  if (names.includes("CURRENT")) return verifyTables(path);
   // Without the CURRENT file, LevelDB would create a new database over parts of the old one.
-  if (!names.includes("CURRENT") && names.some((name) => /^\d+\.(log|ldb)$/.test(name))) {
+  if (names.some((name) => /^\d+\.(log|ldb)$/.test(name))) {
     throw new CorruptStoreError("its CURRENT file is missing");
   }
 }

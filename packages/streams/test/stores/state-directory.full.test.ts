@@ -116,7 +116,7 @@ describe("a corrupt store", () => {
     const name = (await readdir(path)).find((each) => each.endsWith(suffix)) as string;
     const bytes = await readFile(join(path, name));
     change(bytes);
-    await writeFile(join(path, name), bytes);
+    await writeFile(join(path, name), bytes, { flag: "r+" });
   }
 
   async function expectRebuilt(stateDir: string, reason: string) {
@@ -143,7 +143,7 @@ describe("a corrupt store", () => {
     await rm(join(path, "CURRENT"));
     await expectRebuilt(stateDir, "CURRENT file is missing");
     await writeFile(join(path, "CURRENT"), "MANIFEST-999999\n");
-    await expectRebuilt(stateDir, "No such file");
+    await expectRebuilt(stateDir, "its file MANIFEST-999999 is missing");
     const app = join(stateDir, "shop");
     expect(await readFile(join(app, ".quarantine", "CURRENT"), "utf8")).toContain("999999");
     expect((await readdir(app)).sort()).toEqual([".instance-id", ".lock", ".quarantine", "counts"]);
@@ -154,9 +154,9 @@ describe("a corrupt store", () => {
     const converting = await open(stateDir);
     await converting.open(target); // Opening converts the write-ahead log to a table.
     await converting.close();
-    await edit(path, ".ldb", (bytes) => bytes.fill(0xff, 0, 20));
     const provider = await open(stateDir);
     const copy = await provider.open(target);
+    await edit(path, ".ldb", (bytes) => bytes.fill(0xff, 0, 20));
     expect(copy.get("99")).toHaveLength(1000);
     const message = /is corrupt \(.*\)\. Start the instance again/;
     expect(() => copy.get("1")).toThrow(message);
@@ -171,15 +171,15 @@ describe("a corrupt store", () => {
     const converting = await open(stateDir);
     await converting.open(target);
     await converting.close();
-    await edit(path, ".ldb", (bytes) => bytes.fill(0xff, 0, 20));
     const copy = await (await open(stateDir)).open(target);
+    await edit(path, ".ldb", (bytes) => bytes.fill(0xff, 0, 20));
     for (let i = 0; i < missesPerRebuildMin; i++) copy.get(`absent ${i}`);
     await expect(copy.write(changes({}), stampAt(101))).rejects.toThrow("is corrupt");
     expect(() => copy.get("1")).toThrow("is corrupt");
   });
 
-  /** Writes one entry to a table file, and flips a bit in the first character of `text` there. */
-  async function flipBitIn(text: string): Promise<string> {
+  /** Returns a state directory whose store has one entry, in a table file. */
+  async function createTable(): Promise<string> {
     const stateDir = await temporaryDirectory();
     const writing = await open(stateDir);
     await (await writing.open(target)).write(changes({ total: "1234567" }), stampAt(1_984));
@@ -187,11 +187,15 @@ describe("a corrupt store", () => {
     const converting = await open(stateDir);
     await converting.open(target);
     await converting.close();
-    await edit(join(stateDir, "shop", "counts", "0"), ".ldb", (bytes) => {
+    return stateDir;
+  }
+
+  /** Flips a bit in the first character of `text` in the table file. */
+  function flipBitIn(stateDir: string, text: string): Promise<void> {
+    return edit(join(stateDir, "shop", "counts", "0"), ".ldb", (bytes) => {
       const position = bytes.indexOf(text);
       bytes.writeUInt8(bytes.readUInt8(position) ^ 8, position);
     });
-    return stateDir;
   }
 
   const scanAll = (copy: StoreCopy) => copy.scan({ from: "a", to: "~", limit: 9 });
@@ -200,16 +204,24 @@ describe("a corrupt store", () => {
     ["a value that is read", "1234567", async (copy: StoreCopy) => copy.get("total")],
     ["a value that is scanned", "1234567", scanAll],
     ["a key that is scanned", "total", scanAll],
-  ])("is noticed if a bit has flipped in %s", async (_, text, read) => {
-    const stateDir = await flipBitIn(text);
+  ])("is noticed if a bit flips while it is open, in %s", async (_, text, read) => {
+    const stateDir = await createTable();
     const provider = await open(stateDir);
-    await expect(read(await provider.open(target))).rejects.toThrow("does not match its checksum");
+    const copy = await provider.open(target);
+    await flipBitIn(stateDir, text);
+    await expect(read(copy)).rejects.toThrow("does not match its checksum");
     await provider.close();
     await expectRebuilt(stateDir, "found while it was last in use");
   });
 
-  test("is replaced if a bit has flipped in its changelog offset", async () => {
-    await expectRebuilt(await flipBitIn("1984"), "does not match its checksum");
+  test.each([
+    ["a key", "total"],
+    ["a value", "1234567"],
+    ["its changelog offset", "1984"],
+  ])("is replaced if a bit has flipped in %s while it was closed", async (_, text) => {
+    const stateDir = await createTable();
+    await flipBitIn(stateDir, text);
+    await expectRebuilt(stateDir, ".ldb is invalid: the block at position 0 does not match");
   });
 
   test("is replaced if it was written without checksums", async () => {
