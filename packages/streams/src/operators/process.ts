@@ -11,6 +11,7 @@ import type { Processor, ProcessorContext } from "../types/state.ts";
 import type { Meta } from "../types/stream.ts";
 import { checkedTime, checkSynchronous, requireKey } from "./checks.ts";
 import { type Codec, stateKey } from "./codecs.ts";
+import { coverOf, withCover } from "./covers.ts";
 import { noHeaders } from "./headers.ts";
 import type { OperatorFactory } from "./stateless.ts";
 import type { KeyedStore } from "./tables.ts";
@@ -129,9 +130,8 @@ class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposa
 
   emit(value: unknown): void {
     const { key, keyBytes } = this.#call.keyed;
-    // A run selects the results of a window by its bounds, so it must keep them.
-    const isRun = this.#scope.untilMs < Infinity;
-    const meta = isRun ? this.#call.meta : { timeMs: this.timeMs, headers: this.headers };
+    const { timeMs, headers } = this;
+    const meta = withCover({ timeMs, headers }, coverOf(this.#call.meta));
     this.#scope.context.emit({ key, keyBytes, value, meta });
   }
 

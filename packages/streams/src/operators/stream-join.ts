@@ -7,8 +7,11 @@ import {
   type Store,
   scheduledKey,
 } from "../contracts/operator.ts";
+import type { Span } from "../contracts/range.ts";
+import type { Meta } from "../types/stream.ts";
 import { dropsNullKey, dropsNullValue } from "./checks.ts";
 import { type Codec, decodeTimed, encodeMessage } from "./codecs.ts";
+import { appendCover, coverOf, spanAround, splitCover, withCover } from "./covers.ts";
 import { asBytes, decodeHeaders, encodeHeaders } from "./headers.ts";
 import { JoinBuffer, listOf, type StoredRecord, withoutPartner } from "./join-buffer.ts";
 import type { KeyCodec } from "./keys.ts";
@@ -25,6 +28,14 @@ export interface StreamJoin {
   readonly graceMs: number;
   readonly joiner: Joiner;
   readonly isLeftJoin: boolean;
+  /** Whether the join is part of a run, which needs the cover of each pair. */
+  readonly isRun: boolean;
+}
+
+/** One of the two records of a pair. */
+interface Side {
+  readonly timeMs: number;
+  readonly cover: Span | undefined;
 }
 
 // The name of a list in the buffer is one of these prefixes, followed by the encoded key.
@@ -80,11 +91,14 @@ export class StreamJoinOperator implements Operator {
     const needsPartner = !this.#join.isLeftJoin && partners.length === 0;
     const id = this.#add(leftSide + encodedKey, { values: leftValues, needsPartner }, message);
     if (isUnmatched && id !== null) {
-      this.#store.put(this.#unmatchedKey({ id, timeMs }), this.#encodeUnmatched(message));
+      const copy = appendCover(this.#encodeUnmatched(message), message.meta);
+      this.#store.put(this.#unmatchedKey({ id, timeMs }), copy);
     }
+    const left = { timeMs, cover: coverOf(message.meta) };
     for (const partner of partners) {
-      const result = joiner(value, rightValues.decode(partner.text), key);
-      const meta = { timeMs: Math.max(timeMs, partner.timeMs), headers };
+      const [text, cover] = splitCover(partner.text);
+      const result = joiner(value, rightValues.decode(text), key);
+      const meta = this.#metaOfPair(left, { timeMs: partner.timeMs, cover }, headers);
       this.#context.emit({ key, keyBytes, value: result, meta });
     }
   }
@@ -95,13 +109,23 @@ export class StreamJoinOperator implements Operator {
     const { timeMs, headers } = message.meta;
     const encodedKey = keys.encode(message);
     this.#add(rightSide + encodedKey, { values: rightValues, needsPartner: false }, message);
+    const right = { timeMs, cover: coverOf(message.meta) };
     for (const partner of this.#find(leftSide + encodedKey, timeMs - afterMs, timeMs + beforeMs)) {
       if (this.#join.isLeftJoin) this.#markMatched(partner);
       else this.#buffer.markMatched(partner);
-      const result = joiner(leftValues.decode(partner.text), value, key);
-      const meta = { timeMs: Math.max(timeMs, partner.timeMs), headers };
+      const [text, cover] = splitCover(partner.text);
+      const result = joiner(leftValues.decode(text), value, key);
+      const meta = this.#metaOfPair({ timeMs: partner.timeMs, cover }, right, headers);
       this.#context.emit({ key, keyBytes, value: result, meta });
     }
+  }
+
+  /** A pair has the later of its times. It covers its left record and the covers of both. */
+  #metaOfPair(left: Side, right: Side, headers: Meta["headers"]): Meta {
+    const meta = { timeMs: Math.max(left.timeMs, right.timeMs), headers };
+    if (!this.#join.isRun) return meta;
+    const leftCover = spanAround(left.timeMs, left.cover);
+    return withCover(meta, spanAround(meta.timeMs, leftCover, right.cover));
   }
 
   /** The smallest event time that a record can have without being expired. */
@@ -114,10 +138,12 @@ export class StreamJoinOperator implements Operator {
   #add(
     list: string,
     { values, needsPartner }: { readonly values: Codec; readonly needsPartner: boolean },
-    { value, original, meta: { timeMs } }: Message,
+    { value, original, meta }: Message,
   ): string | null {
+    const { timeMs } = meta;
     if (timeMs < this.#oldestMs) return null;
-    return this.#buffer.add(list, { timeMs, text: values.encode(value, original) }, needsPartner);
+    const text = appendCover(values.encode(value, original), meta);
+    return this.#buffer.add(list, { timeMs, text }, needsPartner);
   }
 
   /**
@@ -151,10 +177,12 @@ export class StreamJoinOperator implements Operator {
     const encodedKey = listOf(entry.id).slice(unmatched.length + leftSide.length);
     const { keys, leftValues } = this.#join;
     const keyed = keys.decode(encodedKey);
-    const [timed = "", encodedHeaders = ""] = entry.value.split("\n");
+    const [text, cover] = splitCover(entry.value);
+    const [timed = "", encodedHeaders = ""] = text.split("\n");
     const { timeMs, value } = decodeTimed(leftValues, timed);
     const bytes = { key: keys.serialize(keyed), value: asBytes(value) };
-    const meta = { timeMs, headers: decodeHeaders(encodedHeaders, bytes) };
+    const headers = decodeHeaders(encodedHeaders, bytes);
+    const meta = withCover({ timeMs, headers }, cover);
     this.#context.onResumed?.(meta);
     this.#emitUnmatched({ ...keyed, value, meta });
   }
@@ -169,14 +197,15 @@ export class StreamJoinOperator implements Operator {
     return `${timed}\n${encodeHeaders(meta.headers, bytes)}`;
   }
 
-  #emitUnmatched({ key, keyBytes, value, meta: { timeMs, headers } }: Message): void {
+  #emitUnmatched({ key, keyBytes, value, meta }: Message): void {
+    const { timeMs, headers } = meta;
     const { joiner } = this.#join;
     this.#context.drop("unmatched");
     this.#context.emit({
       key,
       keyBytes,
       value: joiner(value, null, key),
-      meta: { timeMs, headers },
+      meta: withCover({ timeMs, headers }, coverOf(meta)),
     });
   }
 }

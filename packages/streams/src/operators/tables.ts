@@ -14,6 +14,7 @@ import {
   stateKey,
   type Timed,
 } from "./codecs.ts";
+import { coverOf, withCover } from "./covers.ts";
 import type { KeyCodec } from "./keys.ts";
 import type { OperatorFactory } from "./stateless.ts";
 import { TableHistory } from "./table-history.ts";
@@ -23,6 +24,8 @@ export interface KeyedStore {
   readonly definition: StoreDefinition;
   readonly keys: KeyCodec;
   readonly values: Codec;
+  /** Set if the store has each key's latest value, and not an aggregate. */
+  readonly keepsLatest?: true;
 }
 
 /** Computes the value of a key from the entries of one or more stores. */
@@ -109,7 +112,7 @@ export function aggregateByKey(
         if (value === null) store.delete(entryKey);
         else put(entryKey, encodeTimed(values, timeMs, value));
         const oldValue = () => valueIn(values, entry);
-        const meta = { timeMs, headers: message.meta.headers };
+        const meta = withCover({ timeMs, headers: message.meta.headers }, coverOf(message.meta));
         emitChange(context, { key, keyBytes, value, meta, oldValue });
       },
     };
@@ -179,11 +182,12 @@ export function joinChanges({ left, right, joiner, isLeftJoin }: TableJoin): Ope
           if (leftValue === null || (rightValue === null && !isLeftJoin)) return null;
           return checkedResult(joiner(leftValue, rightValue, key), "join");
         };
+        const timeMs = Math.max(meta.timeMs, other?.timeMs ?? 0);
         emitChange(context, {
           key,
           keyBytes,
           value: resultOf(value),
-          meta: { timeMs: Math.max(meta.timeMs, other?.timeMs ?? 0), headers: meta.headers },
+          meta: withCover({ timeMs, headers: meta.headers }, coverOf(meta)),
           oldValue: () => resultOf(oldValue()),
         });
       },

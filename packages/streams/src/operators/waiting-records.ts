@@ -8,6 +8,7 @@ import {
   scheduledKey,
 } from "../contracts/operator.ts";
 import { type Codec, decodeTimed, encodeMessage } from "./codecs.ts";
+import { appendCover, splitCover, withCover } from "./covers.ts";
 import { asBytes, decodeHeaders, encodeHeaders } from "./headers.ts";
 import type { KeyCodec } from "./keys.ts";
 
@@ -37,7 +38,7 @@ export class WaitingRecords {
     const lines = [encodeMessage(this.#values, message)];
     if (headers.size > 0) lines[1] = encodeHeaders(headers, bytes);
     if ("endMs" in window) lines[2] = JSON.stringify(window);
-    this.#store.put(scheduledKey(timeMs, id), lines.join("\n"));
+    this.#store.put(scheduledKey(timeMs, id), appendCover(lines.join("\n"), meta));
     this.#store.put(countKey, String(number + 1));
   }
 
@@ -45,10 +46,11 @@ export class WaitingRecords {
   read(entry: ScheduledEntry): Message | null {
     if (!entry.id.startsWith(idPrefix)) return null;
     const keyed = this.#keys.decode(entry.id.slice(idPrefix.length + numberDigits));
-    const [timed = "", headers = "", window = "{}"] = entry.value.split("\n");
+    const [text, cover] = splitCover(entry.value);
+    const [timed = "", headers = "", window = "{}"] = text.split("\n");
     const { timeMs, value, original } = decodeTimed(this.#values, timed);
     const bytes = { key: this.#keys.serialize(keyed), value: asBytes(value) };
     const meta = { timeMs, headers: decodeHeaders(headers, bytes), ...JSON.parse(window) };
-    return { ...keyed, value, original, meta };
+    return { ...keyed, value, original, meta: withCover(meta, cover) };
   }
 }

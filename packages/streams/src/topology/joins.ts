@@ -71,6 +71,7 @@ export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outl
     graceMs: checkedInteger(options.graceMs, 0, `The graceMs of ${label}`),
     joiner,
     isLeftJoin: operator === "leftJoin",
+    isRun: left.graph.range !== undefined,
   };
   const kind = join.isLeftJoin ? "a left join" : "a join";
   const bounds = `from ${join.beforeMs} ms before to ${join.afterMs} ms after`;

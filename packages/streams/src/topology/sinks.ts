@@ -14,6 +14,7 @@ import {
   serializeKey,
   serializeWith,
 } from "../operators/codecs.ts";
+import { appendCover, splitCover, withCover } from "../operators/covers.ts";
 import { asBytes, HeaderList, receivedHeaders } from "../operators/headers.ts";
 import { keyCodecOf, losslessText } from "../operators/keys.ts";
 import { refusedPrefix, withoutSortKey } from "../task/time/format.ts";
@@ -118,7 +119,7 @@ export function addRepartitionTopic(input: Outlet, spec: RepartitionSpec): Outle
       const key = message.key === null ? null : copied(keys.serialize(message));
       return {
         key,
-        value: encodeMessage(values, message),
+        value: appendCover(encodeMessage(values, message), meta),
         headers: HeaderList.forOutput(meta.headers, { key, value: asBytes(value) }),
         timestampMs: undefined,
       };
@@ -138,10 +139,10 @@ export function addRepartitionTopic(input: Outlet, spec: RepartitionSpec): Outle
     layout: `records with ${keys.description} and ${values.description}`,
     keys: keySource,
     read(record) {
-      const text = withoutSortKey(String(record.value));
+      const [text, cover] = splitCover(withoutSortKey(String(record.value)));
       const { timeMs, value, original } = decodeTimed(values, text);
       checkedTime(timeMs, "The event time in a repartition record");
-      const meta = { timeMs, headers: receivedHeaders(record, asBytes(value)) };
+      const meta = withCover({ timeMs, headers: receivedHeaders(record, asBytes(value)) }, cover);
       const isRefused = text.startsWith(refusedPrefix);
       const keyBytes = keySource.bytesOf(record);
       return { key: record.key, keyBytes, value, original, meta, isRefused };

@@ -192,7 +192,7 @@ export function addLatestTable(input: Outlet, spec: Omit<StoreSpec, "contents">)
   const store = addKeyedStore(input, { ...spec, contents: "a table" });
   const { label, definition } = store;
   const outlet = addOperator([input], { label, store: definition, create: storeLatest(store) });
-  return new TableBuilder(outlet, storedLookup(store), toStream);
+  return new TableBuilder(outlet, storedLookup({ ...store, keepsLatest: true }), toStream);
 }
 
 function toStream(outlet: Outlet): StreamBuilder {

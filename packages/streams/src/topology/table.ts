@@ -74,7 +74,10 @@ export class TableBuilder {
 
   #transform(label: "map" | "filter", transform: Transform): TableBuilder {
     const create = transformChanges(transform, label);
-    const outlet = addOperator([this.outlet], { label, create });
+    // A filter deletes only the rows that it has kept, so a run must read the table's history.
+    const needsHistory = label === "filter" && this.outlet.graph.range !== undefined;
+    const reads = this.lookup.stores.filter((store) => needsHistory && store.keepsLatest);
+    const outlet = addOperator([this.outlet], { label, reads, create });
     return new TableBuilder(outlet, transformedLookup(this.lookup, transform), this.#toStream);
   }
 

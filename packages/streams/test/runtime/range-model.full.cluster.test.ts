@@ -10,6 +10,7 @@ import {
   type Processor,
   session,
   type Sources,
+  type Stream,
   testDriver,
   topology,
   tumbling,
@@ -68,6 +69,11 @@ const firsts: Processor<string, number, boolean, number> = {
 
 /** A result belongs to the range by its time, unless it names the times that it covers. */
 const covering = (first: number, last: number, result: unknown) => ({ first, last, result });
+
+function countsOf(stream: Stream<string, number>, name: string) {
+  const counts = stream.window(windows).count(name).closed();
+  return counts.map((count, _key, { startMs }) => covering(startMs, startMs + 99, count));
+}
 
 const shapes: Record<string, (sources: Sources, topics: Topics) => void> = {
   windows({ stream }, { a, b, out }) {
@@ -185,6 +191,30 @@ const shapes: Record<string, (sources: Sources, topics: Topics) => void> = {
   latest({ stream, table }, { a, rows, out }) {
     stream(a)
       .leftJoin(table(rows, { repartition: true }), (value, row) => [value, row])
+      .to(out);
+  },
+  "regrouped-windows"({ stream }, { a, out }) {
+    const regrouped = countsOf(stream(a), "counts").keyBy("by-start", ({ first }) => group(first));
+    regrouped.to(out);
+    regrouped
+      .window(tumbling({ sizeMs: 500, graceMs: 0 }))
+      .count("totals")
+      .closed()
+      .map((count, _key, { startMs }) => covering(startMs, startMs + 499, count))
+      .to(out);
+  },
+  "paired-windows"({ stream }, { a, b, out }) {
+    countsOf(stream(a), "lefts")
+      .leftJoin(
+        countsOf(stream(b), "rights"),
+        (left, right) =>
+          covering(
+            Math.min(left.first, right?.first ?? Infinity),
+            Math.max(left.last, right?.last ?? 0),
+            [left.result, right?.result ?? null],
+          ),
+        { name: "j", withinMs: 20, graceMs: 0 },
+      )
       .to(out);
   },
 };
