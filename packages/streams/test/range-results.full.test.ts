@@ -29,7 +29,7 @@ interface Value {
   readonly digest: number;
 }
 
-type Values = Stream<string, Value>;
+type Values = Stream<string | null, Value>;
 
 interface Step {
   readonly name: string;
@@ -50,7 +50,7 @@ const zero = () => 0;
 
 const ofWindow = (
   digest: number | null,
-  _key: string,
+  _key: unknown,
   meta: { startMs: number; endMs: number },
 ) => ({
   first: meta.startMs,
@@ -220,7 +220,7 @@ function rangeOf(span: Span, times: readonly number[]): Range {
     nowMs: Infinity,
     sinks: new Map([["out", "fixed"]]),
     scanned,
-    warn: expect.fail,
+    warn: (warning) => expect.fail(warning),
   };
 }
 

@@ -70,7 +70,7 @@ const firsts: Processor<string, number, boolean, number> = {
 /** A result belongs to the range by its time, unless it names the times that it covers. */
 const covering = (first: number, last: number, result: unknown) => ({ first, last, result });
 
-function countsOf(stream: Stream<string, number>, name: string) {
+function countsOf(stream: Stream<string | null, number>, name: string) {
   const counts = stream.window(windows).count(name).closed();
   return counts.map((count, _key, { startMs }) => covering(startMs, startMs + 99, count));
 }

@@ -92,7 +92,7 @@ describe.for(["stop", "crash"] as const)("after a %s", (ending) => {
     expect(await batchesIn(stateDir, files)).toBe(batchCount);
     for (const missing of files.keys()) {
       const count = await batchesIn(stateDir, new Map([...files].filter(([n]) => n !== missing)));
-      expect(count === batchCount, missing).toBe(missing === "000900.ldb");
+      expect([missing, count === batchCount]).toEqual([missing, missing === "000900.ldb"]);
     }
   });
 
@@ -117,7 +117,7 @@ describe.for(["stop", "crash"] as const)("after a %s", (ending) => {
   });
 });
 
-test("a flipped bit in any byte of a table is noticed, except in the footer's padding", async () => {
+test("a flipped bit in any byte of a table is noticed, except in its padding", async () => {
   const path = await temporaryDirectory();
   const copy = await openCopy(path);
   for (let n = 1; n <= 3; n++) await copy.write(batchOf(n), stampAt(n));
