@@ -9,7 +9,6 @@ import type { FetchedRecord } from "../consumer/record.ts";
 import { RecordIteration } from "../consumer/record-iteration.ts";
 import { checkOffset, isPartitionSource } from "../consumer/start.ts";
 import { SordiniError, TimeoutError } from "../errors.ts";
-import type { ActiveWork } from "../group/active-work.ts";
 import { groupLoop } from "../group/group-loop.ts";
 import { Membership, type MembershipOptions } from "../group/membership.ts";
 import { type GroupSettings, needsAutoCommitMs, needsGroup } from "../group/settings.ts";
@@ -88,8 +87,8 @@ export class RecordConsumer implements Consumer, OffsetSource {
   #running: Running | null = null;
   /** The error that ended the previous iteration. */
   #failure: BatchIteration["failure"] = null;
-  /** The work of the latest membership, even if that has ended. */
-  #latestWork: ActiveWork | null = null;
+  /** The latest membership, even if it has ended. */
+  #latest: Membership | null = null;
   readonly #onEnd = (): void => {
     this.#failure = this.#running?.iteration.failure ?? null;
     this.#running = null;
@@ -216,7 +215,12 @@ export class RecordConsumer implements Consumer, OffsetSource {
   }
 
   async commit(offsets?: readonly OffsetToCommit[]): Promise<void> {
-    return this.#membershipFor("commit").commit(offsets);
+    const isLate = this.#running === null && offsets !== undefined;
+    if (!isLate || this.#latest?.acceptsLateCommits !== true) {
+      return this.#membershipFor("commit").commit(offsets);
+    }
+    this.#throwIfBusy();
+    return this.#latest.commit(offsets);
   }
 
   [groupOffsetsOf](offsets: readonly OffsetToCommit[]): GroupOffsets {
@@ -380,9 +384,10 @@ export class RecordConsumer implements Consumer, OffsetSource {
     const onEnd = (): void => {
       if (this.#running?.membership === membership) this.#onEnd();
     };
-    const options = { ...this.#context, ...config, onEnd, previousWork: this.#latestWork };
+    const previousWork = this.#latest?.activeWork ?? null;
+    const options = { ...this.#context, ...config, onEnd, previousWork };
     const membership: Membership = new Membership(options);
-    this.#latestWork = membership.activeWork;
+    this.#latest = membership;
     const running = { iteration: membership.iteration, membership };
     this.#running = running;
     this.#context.iterating.add(this);
@@ -405,7 +410,8 @@ export class RecordConsumer implements Consumer, OffsetSource {
     this.#closing.signal.throwIfAborted();
     this.#context.throwIfClientClosed();
     const message =
-      "The consumer is not a group member now. Commit inside its loop or in onRevoked.";
+      "The consumer is not a group member now. Commit inside its loop or in onRevoked. After a " +
+      "loop with autoCommitMs: false, use commit([{ topic, partition, offset: offset + 1 }]).";
     throw new SordiniError("INVALID_REQUEST", message);
   }
 

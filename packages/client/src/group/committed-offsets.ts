@@ -50,17 +50,21 @@ export async function fetchCommitted(context: LeadersContext, query: CommittedQu
 }
 
 export interface MemberCommit extends Pick<Commit, "offsets">, DeletionContext {
-  readonly group: GroupSettings;
+  readonly group: Pick<GroupSettings, "group" | "instanceId">;
   readonly member: MemberIdentity;
   readonly log: ClientLogger | undefined;
 }
 
+/** Without a connection, the versions are unknown, so a commit is guarded as for the oldest. */
+export type CommitChannel = Pick<CoordinatorChannel, "send"> &
+  Partial<Pick<CoordinatorChannel, "connection">>;
+
 /** Sends one commit, and throws its first error. The offsets of deleted topics are dropped. */
-export async function sendCommit(channel: CoordinatorChannel, commit: MemberCommit): Promise<void> {
+export async function sendCommit(channel: CommitChannel, commit: MemberCommit): Promise<void> {
   const { group, member, log } = commit;
   const { clusterId } = commit.metadata;
   const versions = versionsFor(commit.offsets);
-  const version = channel.connection.capabilities?.versionOf(apis.offsetCommit, versions) ?? 0;
+  const version = channel.connection?.capabilities?.versionOf(apis.offsetCommit, versions) ?? 0;
   const namesTopics = version < topicIdsSince;
   const current = namesTopics
     ? await withoutRecreated(commit.offsets, (body) => channel.send(apis.metadata, body))

@@ -105,6 +105,19 @@ describe.concurrent.each([undefined, "classic"] as const)("groupProtocol %s", (g
     expect(second.seen).toHaveLength(1);
   });
 
+  test("a commit after a loop succeeds, unless another member has taken over", async () => {
+    const group = await createTopic(1);
+    await client.producer().sendMany(group, [{ value: "a" }, { value: "b" }]);
+    const options = { group, groupProtocol, autoCommitMs: false } as const;
+    await using consumer = client.consumer({ ...options, stopAtEnd: true });
+    const commit = (offset: number) => consumer.commit([{ topic: group, partition: 0, offset }]);
+    expect(await Array.fromAsync(consumer.subscribe(group))).toHaveLength(2);
+    await commit(1);
+    await using other = join(group, options);
+    await until(() => expect(other.seen).toEqual(["0@1"]));
+    await expect(commit(2)).rejects.toMatchObject({ code: "NON_EMPTY_GROUP" });
+  });
+
   test("runBatches starts where startAt says, and otherwise at the committed offset", async () => {
     const group = await createTopic(1);
     const values = Array.from({ length: 5 }, () => ({ value: "v" }));

@@ -1,6 +1,7 @@
 import { Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { Consumer, ConsumerOptions } from "@sordini/client";
+import { concatMap, from, lastValueFrom } from "rxjs";
 import { expect, test } from "vitest";
 import { type GroupFixture, type Order, orders, withCluster } from "./fixture.ts";
 
@@ -45,6 +46,24 @@ const finishingEach: Record<string, Program> = {
       },
       new Writable({ write: (_line, _encoding, done) => done() }),
     ),
+};
+
+const readingAhead: Record<string, Program> = {
+  "a buffer of 20": async (consumer, save) => {
+    const buffer: Order[] = [];
+    for await (const record of consumer.subscribe(orders)) {
+      if (buffer.push(record) === 20) await saveAll(buffer.splice(0), save);
+    }
+    await saveAll(buffer, save);
+  },
+  "Array.fromAsync": async (consumer, save) =>
+    saveAll(await Array.fromAsync(consumer.subscribe(orders)), save),
+  RxJS: (consumer, save) => lastValueFrom(from(consumer.subscribe(orders)).pipe(concatMap(save))),
+  "a stream": (consumer, save) => {
+    const write = (record: Order, _encoding: string, done: (error?: Error) => void): void =>
+      void save(record).then(() => done(), done);
+    return pipeline(consumer.subscribe(orders), passOn, new Writable({ objectMode: true, write }));
+  },
 };
 
 /** Runs a program whose database fails at the sixth record, and then runs it again. */
@@ -102,8 +121,90 @@ test.each(Object.entries(finishingEach))("%s saves every record with a number", 
   withCluster(1, (fixture) => failAndRestart(fixture, program, { autoCommitMs: 1_000 }))(),
 );
 
-test.each(Object.entries(finishingEach))(
+test.each(Object.entries({ ...finishingEach, ...readingAhead }))(
   "%s saves every record with its own commits",
   (_, program) =>
     withCluster(1, (fixture) => failAndRestart(fixture, program, { autoCommitMs: false }))(),
+);
+
+test(
+  "after a loop, a commit is only for its partitions, and needs an empty group",
+  withCluster(1, async (fixture) => {
+    await fixture.send(3);
+    const { consumer } = fixture.service({ stopAtEnd: true, autoCommitMs: false });
+    const next = (offset: number, partition = 0) => [{ topic: orders.name, partition, offset }];
+    await Array.fromAsync(consumer.subscribe(orders));
+    await expect(consumer.commit()).rejects.toThrow("use commit([{ topic, partition, offset");
+    await expect(consumer.commit(next(1, 7))).rejects.toThrow("orders-7: it is not assigned");
+    await consumer.commit(next(1));
+
+    const other = fixture.reader();
+    await fixture.until(() => fixture.seen.length === 2);
+    await expect(consumer.commit(next(2))).rejects.toMatchObject({ code: "NON_EMPTY_GROUP" });
+    await other.consumer.close();
+    await consumer.close();
+    await expect(consumer.commit(next(2))).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
+    expect([fixture.seen, await fixture.committed()]).toEqual([["1", "2"], [3]]);
+  }),
+);
+
+test(
+  "a commit after a loop skips no record of a recreated topic",
+  withCluster(1, async (fixture) => {
+    await fixture.send(3);
+    const { consumer } = fixture.service({ stopAtEnd: true, autoCommitMs: false });
+    await Array.fromAsync(consumer.subscribe(orders));
+    await fixture.sdk.admin().deleteTopics([orders.name]);
+    await fixture.create(orders.name);
+    await fixture.send(4);
+    await consumer.commit([{ topic: orders.name, partition: 0, offset: 3 }]);
+    await fixture.reader({ stopAtEnd: true }).ended;
+    expect(fixture.seen).toEqual(["3", "4", "5", "6"]);
+  }),
+);
+
+test.each(["consumer", "classic"] as const)(
+  "with the %s protocol, a commit succeeds at any moment of the loop's end",
+  (groupProtocol) =>
+    withCluster(
+      1,
+      async (fixture) => {
+        for (let steps = 0; steps < 40; steps += 2) {
+          await fixture.send(1);
+          const { consumer } = fixture.service({ groupProtocol, autoCommitMs: false });
+          const records = consumer.subscribe(orders);
+          const offset = (await records.next()).value.offset + 1;
+          const ended = records.return?.();
+          for (let step = 0; step < steps; step++) await Promise.resolve();
+          await Promise.all([
+            consumer.commit([{ topic: orders.name, partition: 0, offset }]),
+            ended,
+          ]);
+          expect(await fixture.committed()).toEqual([steps / 2 + 1]);
+        }
+      },
+      300_000,
+    )(),
+);
+
+test(
+  "a buffer that onRevoked saves and commits repeats nothing beside another member",
+  withCluster(2, async (fixture) => {
+    await fixture.send(10);
+    const buffer: Order[] = [];
+    const onRevoked = async (): Promise<void> => {
+      for (const { topic, partition, offset, value } of buffer.splice(0)) {
+        fixture.seen.push(value);
+        await consumer.commit([{ topic, partition, offset: offset + 1 }]);
+      }
+    };
+    const { consumer } = fixture.service({ autoCommitMs: false, onRevoked });
+    const ended = loop(consumer.subscribe(orders), async (record) => void buffer.push(record));
+    await fixture.until(() => buffer.length === 10);
+    const other = fixture.reader();
+    await fixture.untilEachHas(1, other);
+    await Promise.all([consumer.close(), ended]);
+    await fixture.untilEachHas(2, other);
+    expect([fixture.seen.length, await fixture.committed()]).toEqual([10, [5, 5]]);
+  }),
 );
