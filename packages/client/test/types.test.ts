@@ -4,10 +4,14 @@ import {
   type ConsumedBatch,
   type ConsumedRecord,
   type Consumer,
+  type Job,
   json,
+  type OutgoingRecord,
   type Producer,
+  type RecordFor,
   type StandardSchema,
   string,
+  type Topic,
 } from "../src/index.ts";
 
 interface OrderInput {
@@ -61,6 +65,47 @@ async function typed() {
   await consumer.run(orders, (record) => expectTypeOf(record).toEqualTypeOf<Typed>());
 }
 
+interface Audited extends OutgoingRecord {
+  readonly value: string;
+}
+
+function sendTo<T extends Topic>(topic: T, record: RecordFor<T>) {
+  return producer.send(topic, record);
+}
+
+async function forwarded(record: ConsumedRecord, job: Job, partition: number) {
+  const { key, value } = record;
+  const fake: ConsumedRecord = { ...record, partition: 0 };
+  const own: [Audited, RecordFor<"plain">] = [
+    { value: "a", partition },
+    { value, partition },
+  ];
+  await producer.sendMany("plain", [record, fake, job, ...own]);
+  await sendTo("plain", record);
+  await producer.send("plain", { ...record, key: "other" });
+  await producer.send("plain", { ...record, partition: undefined });
+  await producer.send("plain", { key, value, partition });
+  await producer.send("plain", { key, value, partition: record.partition });
+  await client.queue("plain").add({ ...job, key });
+
+  const changed = { ...record, key, partition };
+  // @ts-expect-error a spread cannot choose a partition
+  await producer.send("plain", { ...record, partition: 0 });
+  // @ts-expect-error nor in a list
+  await producer.sendMany("plain", [changed]);
+  // @ts-expect-error nor without waiting
+  producer.enqueue("plain", changed, () => {});
+  // @ts-expect-error nor for later
+  await client.encode("plain", changed);
+  // @ts-expect-error nor for a job
+  await client.queue("plain").add({ ...job, partition });
+  const transaction = await client.producer({ transactionalId: "t" }).transaction();
+  // @ts-expect-error nor in a transaction
+  await transaction.send("plain", changed);
+  // @ts-expect-error nor in a transactional run
+  await consumer.run("plain", (_, { tx }) => tx.send("plain", changed), { transactionalId: "t" });
+}
+
 async function transactional() {
   expectTypeOf(client.producer({ lingerMs: 1 })).toEqualTypeOf<Producer>();
   const inTransactions = client.producer({ transactionalId: "t" });
@@ -91,4 +136,8 @@ describe("types follow the topic's definition", () => {
   test("on both sides, with null for tombstones", () => {
     expectTypeOf(typed).toBeFunction();
   });
+});
+
+test("a spread of a consumed record cannot choose a partition", () => {
+  expectTypeOf(forwarded).toBeFunction();
 });

@@ -100,7 +100,7 @@ await cluster.close();
 `;
 
 export const typeScriptProgram = `
-import { Client, json, string } from "@sordini/client";
+import { Client, type ConsumedRecord, json, string } from "@sordini/client";
 import { startCluster } from "@sordini/testing";
 
 const orders = { name: "orders", key: string, value: json<{ cents: number }>() } as const;
@@ -115,7 +115,10 @@ async function main(): Promise<void> {
 }
 void main();
 
-export function mistakes(client: Client): void {
+export function mistakes(client: Client, record: ConsumedRecord): void {
+  void client.producer().send("copies", { ...record, key: "u1" });
+  // @ts-expect-error
+  void client.producer().send("copies", { ...record, partition: 1 });
   // @ts-expect-error
   void client.producer().send(orders, { key: "u1", value: { cents: "995" } });
   // @ts-expect-error

@@ -29,13 +29,12 @@ export function consumedOriginOf(value: object): RecordOrigin | undefined {
   return (held as HasOrigin | undefined)?.[originKey] ?? held;
 }
 
-/** Returns a record's origin if its `partition` is only the one from which it was consumed. */
+/** Returns a record's origin if it has the `partition` from which it was consumed. */
 export function partitionOriginOf(record: {
   readonly partition?: number | undefined;
 }): RecordOrigin | undefined {
-  if (record.partition === undefined) return undefined;
-  const origin = consumedOriginOf(record);
-  return origin?.partition === record.partition ? origin : undefined;
+  // `contentOf` has refused any other number.
+  return record.partition === undefined ? undefined : consumedOriginOf(record);
 }
 
 /** Copies the origin of a record that must wait, so that it does not keep its batch in memory. */

@@ -27,12 +27,28 @@ export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   }
   // For the usual object literal, V8 runs this loop from a cache and allocates nothing.
   for (const field in record) if (!isRecordField(field)) checkOtherField(record, field, name);
-  const { key = null, value, headers } = record;
+  const { key = null, value, headers, partition } = record;
+  if (partition !== undefined) checkCopiedPartition(record, name);
   return {
     key: toBytes(definition?.key, key, { topic: name, side: "key" }),
     value: toBytes(definition?.value, value, { topic: name, side: "value" }),
     headers: headers === undefined ? undefined : withoutInherited(toHeaders(headers, name), record),
   };
+}
+
+/**
+ * Throws for a copy of a consumed record with another partition. Such a choice would be ignored
+ * whenever the number happens to be the record's own, because a spread copies that too.
+ */
+function checkCopiedPartition(record: AnyRecord, topic: string): void {
+  const consumed = consumedOriginOf(record)?.partition;
+  if (consumed === undefined || consumed === record.partition) return;
+  const message =
+    `Cannot change the partition in a copy of a consumed record (from ${consumed} to ` +
+    `${formatValue(record.partition)}), because the record's own number would count as no ` +
+    "choice. Name the fields instead of spreading the record: { key: record.key, value: " +
+    "record.value, headers: record.headers, timestampMs: record.timestampMs, partition }";
+  throw new SerializationError(message, { topic });
 }
 
 function isRecordField(field: string): boolean {

@@ -20,7 +20,7 @@ import type {
   QueueRunOptions,
   RepeatJobOptions,
 } from "../types/queue.ts";
-import type { Topic } from "../types/topic.ts";
+import type { SentValue, Topic } from "../types/topic.ts";
 import { abortable, withinDeadline } from "../retries/waiting.ts";
 import { countJobs } from "./counts.ts";
 import { DelayedJobs, type DelayedJobsContext } from "./delayed-jobs.ts";
@@ -32,6 +32,8 @@ import type { runWorker, WorkerOptions } from "./worker.ts";
 import type { ShareMember } from "./share-member.ts";
 import { notAlive, notReady } from "../retries/probe.ts";
 import type { Probe } from "../types/probe.ts";
+
+type NewJob<T extends Topic> = RecordFor<T> & { readonly value: SentValue<T> };
 
 /** A stopping queue still accepts jobs, because running handlers may add some. */
 type State = "open" | "stopping" | "closed";
@@ -79,7 +81,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     return this.#context.group;
   }
 
-  async add(job: RecordFor<T>, options?: AddJobOptions): Promise<AddedJob> {
+  async add(job: NewJob<T>, options?: AddJobOptions): Promise<AddedJob> {
     this.#throwIfClosed();
     if (typeof job === "string") throw invalid("A job has no name. Call add({ value }, options)");
     if (options !== undefined && needsScheduler(options, "add")) {
@@ -89,7 +91,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     return toAdded(await producer.send(topic as T, toNewJob(topic, job), options));
   }
 
-  async addMany(jobs: Iterable<RecordFor<T>>, options: AddJobsOptions = {}): Promise<AddedJob[]> {
+  async addMany(jobs: Iterable<NewJob<T>>, options: AddJobsOptions = {}): Promise<AddedJob[]> {
     this.#throwIfClosed();
     checkIterable(jobs, "jobs");
     if (needsScheduler(options, "addMany")) {
@@ -100,7 +102,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     return (await producer.sendMany(topic as T, records, options)).map(toAdded);
   }
 
-  async repeat(job: RecordFor<T>, options: RepeatJobOptions): Promise<void> {
+  async repeat(job: NewJob<T>, options: RepeatJobOptions): Promise<void> {
     this.#throwIfClosed();
     checkRepeat(options);
     await this.#track(this.#delayed.add(job, options), options);

@@ -6,7 +6,7 @@ import type {
   OutgoingRecord,
   Producer,
   ProducerOptions,
-  RecordFor,
+  RecordToSend,
   SendOptions,
   TransactionalProducerOptions,
 } from "./producer.ts";
@@ -96,7 +96,7 @@ export interface ClientApi extends AsyncDisposable {
    */
   encode<const T extends Topic>(
     topic: T,
-    record: RecordFor<T>,
+    record: RecordToSend<T>,
     options?: SendOptions,
   ): Promise<{
     key: Uint8Array | null;

@@ -61,6 +61,10 @@ export type RecordsOf<S extends Source | RegExp> =
 export interface ConsumedRecord<Key = Uint8Array, Value = Uint8Array, Name extends string = string>
   extends TopicPartition {
   readonly topic: Name;
+  /** A plain number. Its type lets the compiler notice that a spread has replaced it. */
+  readonly partition: number & { readonly "~consumed"?: true };
+  /** Exists only in the types. The compiler prints it if it refuses `{ ...record, partition }`. */
+  readonly "~copy"?: "To choose a partition, send { key, value, partition } instead of a spread";
   readonly offset: number;
   /** The record's timestamp, in milliseconds since 1970. */
   readonly timestampMs: number;
@@ -250,9 +254,8 @@ export interface Consumer extends AsyncDisposable {
   /**
    * Yields records one at a time, in order within each partition. Throws as `Consumer` describes.
    *
-   * In a group, requesting the next record marks the previous one as finished. A stream reads ahead
-   * of its sink, so with automatic commits, `pipeline` and `Readable.from` fail with
-   * `INVALID_CONFIG`. Use `consumer.runBatches(topic, ({ records }) => insertAll(records))`.
+   * In a group, it throws `INVALID_CONFIG` unless the consumer has `autoCommitMs` or `startAt`,
+   * because a loop cannot tell the consumer when a record is finished. `run` needs neither.
    *
    * @example for await (const record of consumer.subscribe("orders")) console.log(record.offset);
    */
@@ -322,10 +325,15 @@ export interface Consumer extends AsyncDisposable {
    * not finished until its handler returns; to commit it from inside the handler, pass its offset +
    * 1.
    *
-   * Call this only from the loop, a handler or a rebalance hook. Rejects with `FENCED_MEMBER_EPOCH`
-   * if the partitions were lost (the loop can continue), and with `INVALID_REQUEST` for a partition
-   * that is not assigned. It can also reject with `OFFSET_METADATA_TOO_LARGE` or `TimeoutError`.
-   * A `run` with a `transactionalId` commits by itself and refuses this call.
+   * Code that reads ahead must pass `offsets`, because a loop's records count as finished once the
+   * next is requested. With `autoCommitMs: false`, it may also do so after the loop has ended. That
+   * rejects with `NON_EMPTY_GROUP` if other members have taken over.
+   *
+   * Otherwise call this only during a loop, or from a handler or a rebalance hook. Rejects with
+   * `FENCED_MEMBER_EPOCH` if the partitions were lost (the loop can continue), and with
+   * `INVALID_REQUEST` for a partition that is not assigned. It can also reject with
+   * `OFFSET_METADATA_TOO_LARGE` or `TimeoutError`. A `run` with a `transactionalId` commits by
+   * itself and refuses this call.
    */
   commit(offsets?: readonly OffsetToCommit[]): Promise<void>;
   /**

@@ -1,4 +1,4 @@
-import type { BatchingOptions, RecordFor, TransactionOptions } from "./producer.ts";
+import type { BatchingOptions, RecordToSend, TransactionOptions } from "./producer.ts";
 import type { Topic, TopicPartition } from "./topic.ts";
 
 /** A rebalance callback. Hooks are awaited and never overlap. An exception ends the iteration. */
@@ -47,10 +47,12 @@ export interface GroupOptions {
   readonly preferredPartitions?: (() => Iterable<TopicPartition>) | undefined;
   /**
    * How often finished records are committed. They are also committed before a partition is
-   * revoked. Set it to false to commit only with `commit`. Default: 1 s.
+   * revoked. Set it to false to commit only with `commit`. Default: 1 s for `run` and `runBatches`,
+   * whose records are finished when the handler returns.
    *
-   * A record or batch is finished when the loop requests the next one or its handler returns. The
-   * record at which a loop breaks or throws is therefore delivered again.
+   * `subscribe` and `batches` require this option, unless `startAt` is set. A number says that
+   * requesting a record or batch finishes the previous one, so the one at which a loop breaks or
+   * throws is delivered again. Code that reads ahead, such as a buffer or a stream, needs false.
    */
   readonly autoCommitMs?: number | false;
   /**
@@ -236,9 +238,9 @@ export interface TransactionalHandlerContext extends HandlerContext {
  */
 export interface HandlerTransaction {
   /** Adds a record to the transaction. */
-  send<const T extends Topic>(topic: T, record: RecordFor<T>): void;
+  send<const T extends Topic>(topic: T, record: RecordToSend<T>): void;
   /** Adds several records to the transaction, or none if one of them is invalid. */
-  sendMany<const T extends Topic>(topic: T, records: Iterable<RecordFor<T>>): void;
+  sendMany<const T extends Topic>(topic: T, records: Iterable<RecordToSend<T>>): void;
 }
 
 /** The second argument of `onError`. */

@@ -13,7 +13,8 @@ export type HeadersInput =
  * A record to send. Any other field, such as `timestamp`, is refused with a `SerializationError`.
  * A consumed record can be sent as it is: its `topic` and `offset` are ignored, and it keeps its
  * `timestampMs`. It and a spread of it keep its `partition` only with the same key, in a topic with
- * as many partitions. Otherwise the partitioner chooses, unless you set another `partition`.
+ * as many partitions. Otherwise the partitioner chooses. A spread with another `partition` is
+ * refused, so name the fields to choose one: `{ key: record.key, value: record.value, partition }`.
  */
 export interface OutgoingRecord<Key = Bytes, Value = Bytes> {
   /** The key. Records with the same key go to the same partition. */
@@ -29,6 +30,17 @@ export interface OutgoingRecord<Key = Bytes, Value = Bytes> {
 
 /** The type of record that can be sent to topic `T`. */
 export type RecordFor<T extends Topic> = OutgoingRecord<SentKey<T>, SentValue<T>>;
+
+/**
+ * A `RecordFor<T>` as the SDK's methods accept it. It excludes `{ ...record, partition }` for a
+ * consumed record, whose own number could not be told from a choice at run time. That works because
+ * TypeScript refuses a plain number for a type that has only optional properties.
+ */
+export type RecordToSend<T extends Topic> =
+  | (RecordFor<T> & { readonly "~copy"?: undefined })
+  | (Omit<RecordFor<T>, "partition"> & {
+      readonly partition?: { readonly "~consumed"?: true } | undefined;
+    });
 
 /** Where a record was stored. */
 export interface RecordMetadata {
@@ -169,7 +181,7 @@ export interface Producer extends AsyncDisposable {
    */
   send<const T extends Topic>(
     topic: T,
-    record: RecordFor<T>,
+    record: RecordToSend<T>,
     options?: SendOptions,
   ): Promise<RecordMetadata>;
 
@@ -181,7 +193,7 @@ export interface Producer extends AsyncDisposable {
    */
   sendMany<const T extends Topic>(
     topic: T,
-    records: Iterable<RecordFor<T>>,
+    records: Iterable<RecordToSend<T>>,
     options?: SendOptions,
   ): Promise<RecordMetadata[]>;
 
@@ -192,7 +204,11 @@ export interface Producer extends AsyncDisposable {
    * Returns false without buffering the record if the buffer is full, or if the topic's metadata or
    * schemas are not loaded yet. In that case, call `await producer.ready(topic)` and try again.
    */
-  enqueue<const T extends Topic>(topic: T, record: RecordFor<T>, onDelivery: OnDelivery): boolean;
+  enqueue<const T extends Topic>(
+    topic: T,
+    record: RecordToSend<T>,
+    onDelivery: OnDelivery,
+  ): boolean;
 
   /** Resolves once `enqueue` can accept a record for `topic`. Rejects for an unknown topic. */
   ready(topic: Topic, options?: SendOptions): Promise<void>;

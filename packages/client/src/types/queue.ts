@@ -1,7 +1,7 @@
 import type { ConsumedRecord } from "./consumer.ts";
 import type { FailedAttempt, Handler, RetryOptions } from "./group.ts";
 import type { JobPage, JobPageOptions, JobRef, JobState } from "./jobs.ts";
-import type { BatchingOptions, CloseOptions, RecordFor, SendOptions } from "./producer.ts";
+import type { BatchingOptions, CloseOptions, RecordToSend, SendOptions } from "./producer.ts";
 import type { ReceivedKey, ReceivedValue, SentValue, Topic } from "./topic.ts";
 import type { Probe } from "./probe.ts";
 
@@ -155,13 +155,13 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
    * @example await jobs.add({ value: { to: "ada" } }, { id: "remind-7", delayMs: 60_000 });
    */
   add(
-    job: RecordFor<T> & { readonly value: SentValue<T> },
+    job: RecordToSend<T> & { readonly value: SentValue<T> },
     options?: AddJobOptions,
   ): Promise<AddedJob>;
 
   /** Adds several jobs. Rejects with the first failure, in which case some may be stored. */
   addMany(
-    jobs: Iterable<RecordFor<T> & { readonly value: SentValue<T> }>,
+    jobs: Iterable<RecordToSend<T> & { readonly value: SentValue<T> }>,
     options?: AddJobsOptions,
   ): Promise<AddedJob[]>;
 
@@ -179,7 +179,7 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
    * @example await jobs.repeat({ value: "digest" }, { id: "digest", cron: "0 7 * * *" });
    */
   repeat(
-    job: RecordFor<T> & { readonly value: SentValue<T> },
+    job: RecordToSend<T> & { readonly value: SentValue<T> },
     options: RepeatJobOptions,
   ): Promise<void>;
 

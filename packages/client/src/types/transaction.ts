@@ -3,7 +3,7 @@ import type { OffsetToCommit } from "./group.ts";
 import type {
   CloseOptions,
   OnDelivery,
-  RecordFor,
+  RecordToSend,
   RecordMetadata,
   SendOptions,
 } from "./producer.ts";
@@ -60,14 +60,14 @@ export interface Transaction extends AsyncDisposable {
    */
   send<const T extends Topic>(
     topic: T,
-    record: RecordFor<T>,
+    record: RecordToSend<T>,
     options?: SendOptions,
   ): Promise<RecordMetadata>;
 
   /** Like `Producer.sendMany`, but rejects like `send`. */
   sendMany<const T extends Topic>(
     topic: T,
-    records: Iterable<RecordFor<T>>,
+    records: Iterable<RecordToSend<T>>,
     options?: SendOptions,
   ): Promise<RecordMetadata[]>;
 
@@ -75,7 +75,11 @@ export interface Transaction extends AsyncDisposable {
    * Like `Producer.enqueue`, but the callback is optional, because `commit` reports any failure. If
    * this returns false, the record was not buffered: call `await tx.ready(topic)` and try again.
    */
-  enqueue<const T extends Topic>(topic: T, record: RecordFor<T>, onDelivery?: OnDelivery): boolean;
+  enqueue<const T extends Topic>(
+    topic: T,
+    record: RecordToSend<T>,
+    onDelivery?: OnDelivery,
+  ): boolean;
 
   /** Resolves once `enqueue` can accept a record for `topic`. Rejects for an unknown topic. */
   ready(topic: Topic, options?: SendOptions): Promise<void>;

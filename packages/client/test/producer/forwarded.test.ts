@@ -61,12 +61,40 @@ test.each(Object.entries(ways))(
 
     expect(await send("same", record)).toBe(own);
     expect(await send("source", { ...record, key: "k", value: "other" })).toBe(own);
-    expect(await send("larger", { ...record, key: newKey, partition: 9 })).toBe(9);
+    expect(await send("same", { ...record, partition: undefined })).toBe(partitionOfKey("k", 4));
     expect(await send("larger", { key: newKey, value: "v", partition: record.partition })).toBe(
       own,
     );
   },
 );
+
+test.each(Object.entries(ways))("%s refuses a copy with another partition", async (_, way) => {
+  const { client, record } = await start();
+  const copy = { ...record, key: newKey };
+  for (const changed of [
+    { ...record, partition: 9 },
+    { ...copy, partition: 9 },
+  ]) {
+    await expect(way(client, "larger", changed)).rejects.toMatchObject({
+      name: "SerializationError",
+      message: expect.stringContaining("{ key: record.key, value: record.value, headers: "),
+    });
+  }
+  const { key, value, headers, timestampMs } = record;
+  for (const partition of [9, own]) {
+    const named = { key, value, headers, timestampMs, partition };
+    expect(await way(client, "larger", named)).toBe(partition);
+  }
+});
+
+test("a queue refuses a copy with another partition, also with a delay", async () => {
+  const { client, record } = await start();
+  await using queue = client.queue("larger");
+  const changed = { ...record, value: "v", partition: 9 } as never;
+  for (const options of [{}, { delayMs: 1_000 }]) {
+    await expect(queue.add(changed, options)).rejects.toThrow("Cannot change the partition");
+  }
+});
 
 test("the origin is not in JSON, and keeps equal records equal", async () => {
   const { record, read } = await start();
