@@ -19,7 +19,6 @@ export * from "./hex.ts";
 export * from "./in-parallel.ts";
 export * from "./java-order.ts";
 export * from "./json.ts";
-export * from "./key-scope.ts";
 export * from "./limits.ts";
 export * from "./persistent-problem-logger.ts";
 export * from "./long-waits.ts";

@@ -1,5 +1,6 @@
-import { type Clock, escapedBytesOf, serializingKey } from "@sordini/base";
+import { type Clock, escapedBytesOf } from "@sordini/base";
 import { jobHeaders, redriveMarkHeader } from "@sordini/model";
+import { serializingKey } from "@sordini/platform/key-scope";
 import type { RecordContent, RecordHeader } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
 import { waitingSendOverheadBytes } from "../limits.ts";

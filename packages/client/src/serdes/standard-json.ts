@@ -1,7 +1,8 @@
 // The serde of `json(schema)`. A record stores what readers get, which is the schema's output. Each
 // reader runs the schema again, so the serde stores only what then reads back the same
 // (docs/design/sdk.md#serdes).
-import { bounded, isSerializingKey, quoted } from "@sordini/base";
+import { bounded, quoted } from "@sordini/base";
+import { isSerializingKey } from "@sordini/platform/key-scope";
 import { isDeeperThan, isStackOverflow, nestingDepthMax } from "@sordini/schemas/format";
 import { refusesMisspellings } from "@sordini/schemas/spelling";
 import { SerializationError } from "../errors.ts";
@@ -158,7 +159,7 @@ function changedKey(text: string): SerializationError {
   return new SerializationError(
     `a key's bytes choose its partition, so it must be sent exactly as its schema stores it: ` +
       `${bounded(text)}. Send it with these fields and values, in this order. If the topic ` +
-      "already has keys in the form that you sent, keep their bytes with the key serde json<Key>().",
+      "already has keys in the form that you sent, keep their bytes with key: json<Key>().",
   );
 }
 

@@ -1,8 +1,9 @@
 // Codecs convert values to the text of stores and repartition topics. The text of a value
 // never contains a line break, so an entry can hold a list of values.
 
-import { quoted, serializingKey, utf8Encode } from "@sordini/base";
+import { quoted, utf8Encode } from "@sordini/base";
 import type { Bytes, Serde } from "@sordini/client";
+import { serializingKey } from "@sordini/platform/key-scope";
 import type { Message, Original } from "../contracts/operator.ts";
 import { parseExtended, stringifyExtended } from "./extended-json.ts";
 

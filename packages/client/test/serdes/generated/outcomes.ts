@@ -1,5 +1,5 @@
 // Describes what the serdes do with generated schemas and values.
-import { serializingKey } from "@sordini/base";
+import { serializingKey } from "@sordini/platform/key-scope";
 import type { json, Serde } from "../../../src/index.ts";
 import type { avro } from "../../../src/serdes/avro.ts";
 import type { jsonSchema } from "../../../src/serdes/json-schema.ts";

@@ -5,7 +5,7 @@ interface Scope {
   isKey: boolean;
 }
 
-// oxlint-disable-next-line no-restricted-globals -- A process may have two copies of the SDK.
+/** The scope is global, because a process may have two copies of the SDK. */
 const shared = globalThis as Record<symbol, Scope | undefined>;
 const scope = (shared[Symbol.for("sordini.keyScope")] ??= { isKey: false });
 
