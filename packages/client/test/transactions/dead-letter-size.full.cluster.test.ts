@@ -36,8 +36,10 @@ test("a dead letter loses its stack only if it does not fit otherwise", async ()
 });
 
 describe.each(["plain", "transactional", "queue"] as const)("a %s writer", (writer) => {
-  const name = "orders";
-  const deadLetter = "dlq.orders";
+  // On Kafka, all tests share one cluster.
+  const name = `orders-${writer}`;
+  const group = `${name}.readers`;
+  const deadLetter = `dlq.${name}`;
   const source = { topic: deadLetter, allowedTopics: [name] };
   const contentOf = ({ key, value, headers }: ConsumedRecord) => {
     return { key: String(key), value: String(value), own: headers.get("own") };
@@ -58,11 +60,11 @@ describe.each(["plain", "transactional", "queue"] as const)("a %s writer", (writ
     const read = (topic: string) => collect(client.consumer(toTheEnd).subscribe(topic), contentOf);
     const fail = () => Promise.reject(new NonRetriableError(randomBytes(700).toString("base64")));
     const options = { deadLetter, onError() {} };
-    await using consumer = client.consumer({ group: "g", ...toTheEnd });
-    await using queue = client.queue(name, { group: "g" });
+    await using consumer = client.consumer({ group, ...toTheEnd });
+    await using queue = client.queue(name, { group });
     if (writer === "plain") await consumer.run(name, fail, options);
     else if (writer === "queue") void queue.run(fail, { ...options, concurrency: 1 });
-    else await consumer.run(name, fail, { ...options, transactionalId: "g" });
+    else await consumer.run(name, fail, { ...options, transactionalId: group });
     await expect.poll(() => read(deadLetter), { timeout: 30_000 }).toHaveLength(2);
     // On Sordini, a broker writes a queue's letters, so its worker cannot warn.
     const isWarned = warnings.some((each) => each.includes("only a reference to its record"));
@@ -82,14 +84,14 @@ describe.each(["plain", "transactional", "queue"] as const)("a %s writer", (writ
       const admin = client.admin();
       const { sent, read } = await failLarge(client, warnings);
       expect(await read(deadLetter)).toEqual([
-        { key: "orders-0@0", value: "" },
-        { key: "orders-0@1", value: "" },
+        { key: `${name}-0@0`, value: "" },
+        { key: `${name}-0@1`, value: "" },
       ]);
 
-      await admin.createTopics([{ name: "other" }]);
-      const elsewhere = redrive(client, { topic: deadLetter, to: "other" });
+      await admin.createTopics([{ name: `${name}-other` }]);
+      const elsewhere = redrive(client, { topic: deadLetter, to: `${name}-other` });
       await expect(elsewhere).rejects.toThrow("only return to its own topic");
-      const groups = [{ group: "g", topic: name, count: 2 }];
+      const groups = [{ group, topic: name, count: 2 }];
       const summary = await redrive(client, source);
       expect(summary).toMatchObject({ groups, skipped: 0 });
       await expect.poll(() => read(name)).toEqual([...sent, ...sent]);
