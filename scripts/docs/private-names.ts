@@ -14,7 +14,7 @@ export const recordHeaders: Readonly<Record<string, string>> = {
   [`${deadLetterPrefix}*`]:
     "Where a dead letter came from (`topic`, `partition`, `offset`, `timestamp`, `group`), and " +
     "why it failed (`attempts`, `error`, `message`, `stack`). Streams can add `node`, `store`, " +
-    "`replayed-topic` and `keyless`. `omitted` and `omitted-headers` report what was not copied, " +
+    "`replayed-topic` and `keyless`. `omitted` says that the record was not copied, " +
     "and `checksum` identifies an omitted record.",
   "__dlq.errors.*": "Kafka's headers for the dead letters of a queue (KIP-1191).",
   [jobIdHeader]: "The id of a job that was added with an id or a delay, or that was copied.",

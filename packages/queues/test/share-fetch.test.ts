@@ -212,7 +212,7 @@ test("a request cannot repeat a partition to have its window scanned many times"
 test.each([
   ["number", Array.from({ length: 20_000 }, () => ({ key: "", value: null }))],
   ["size", [{ key: new Uint8Array(1_100_000).fill(0xff), value: null }]],
-])("a dead letter omits headers of an excessive %s", async (_, headers) => {
+])("a dead letter only refers to a record with headers of an excessive %s", async (_, headers) => {
   const { cluster, ref, member } = await start(deadLetters, { batchBytesMax: 2 << 20 });
   const failed = await cluster.topic("failed", { configs: optIn });
   const builder = new BatchBuilder({ bytesMax: 2 << 20 });
@@ -222,10 +222,10 @@ test.each([
   await worker.fetch({ maxWaitMs: 1_000 });
   await worker.acknowledge(0, [reject]);
   await cluster.time.advance(1_000);
-  expect(await cluster.at(1).read(failed)).toEqual(["poison"]);
+  expect(await cluster.at(1).read(failed)).toEqual([""]);
   const [letter] = recordsIn(((await cluster.at(1).fetch(failed)) as FetchedPartition).recordSets);
   expect(letter!.readHeaderCount()).toBeLessThan(20);
-  expect(letter!.readHeaders()[0]?.key).toBe("sordini.dead-letter.omitted-headers");
+  expect(letter!.readHeaders().at(-1)?.key).toBe("sordini.dead-letter.checksum");
 });
 
 test("a failed record that is deleted meanwhile still gets a dead letter", async () => {

@@ -207,18 +207,19 @@ function deadLetterOf(
   const own = copiedHeadersOf(record);
   const fields = { ...origin, timestamp: String(record.timestamp), attempts, error, message };
   const described = reason?.stack ? { ...fields, stack: reason.stack } : fields;
-  const headers = [...own, ...standard, ...deadLetterHeaders(described)];
-  return { offset, id, content: { key: record.key, value: record.value, headers }, hasCopy: true };
+  const headers = [...(own ?? []), ...standard, ...deadLetterHeaders(described)];
+  const content = { key: record.key, value: record.value, headers };
+  return { offset, id, content, hasCopy: true, lacksHeaders: own === null };
 }
 
 /**
- * Returns the headers to copy into a dead letter, or only their count if they exceed the limits. A
- * small compressed batch can have millions of headers, and parsing them would exhaust the heap.
+ * Returns the headers to copy into a dead letter, or null if they exceed the limits. A small
+ * compressed batch can have millions of headers, and parsing them would exhaust the heap.
  */
-function copiedHeadersOf(record: RecordView): LetterContent["headers"] {
+function copiedHeadersOf(record: RecordView): LetterContent["headers"] | null {
   const count = record.readHeaderCount();
   if (count > deadLetterHeadersMax.count || record.headersSizeBytes > deadLetterHeadersMax.bytes) {
-    return deadLetterHeaders({ "omitted-headers": String(count) });
+    return null;
   }
   return record
     .readHeaders()

@@ -27,6 +27,8 @@ export interface DeadLetter {
   readonly content: LetterContent;
   /** Whether a redrive can send its record, which it holds or refers to. */
   readonly hasCopy: boolean;
+  /** Set if `content` lacks the record's headers, so that only a reference may be written. */
+  readonly lacksHeaders?: boolean;
   readonly isRecordLost?: boolean;
 }
 
@@ -73,7 +75,9 @@ export async function buildLetters(
   return batch;
 }
 
-function recordOf({ content, id, hasCopy }: DeadLetter, form: LetterForm): RecordContent {
+function recordOf(deadLetter: DeadLetter, wanted: LetterForm): RecordContent {
+  const { content, id, hasCopy, lacksHeaders } = deadLetter;
+  const form = lacksHeaders ? "reference" : wanted;
   const letter = hasCopy ? letterInForm(content, form, id) : content;
   // A broker retries a job from its letter's content if the letter has this header. A reference
   // therefore names its topic only in Kafka's header.
