@@ -8,24 +8,24 @@ export function spellingsOf(names: Iterable<string>): Spellings {
   return Map.groupBy(names, plainSpelling);
 }
 
-let isRefusing = true;
+let isStrict = true;
 
-/** Returns false while `allowingMisspellings` runs. */
-export function refusesMisspellings(): boolean {
-  return isRefusing;
+/** Returns false while `encodeLeniently` runs. */
+export function isEncodingStrictly(): boolean {
+  return isStrict;
 }
 
 /**
- * Runs a synchronous encoder so that it leaves out every undeclared field instead of refusing one.
- * That suits a value that was stored before its schema changed, which its user cannot correct.
+ * Runs a synchronous encoder so that it refuses no undeclared field, even a misspelled one. That
+ * suits a key or value that is already stored, which the application cannot correct.
  */
-export function allowingMisspellings<Result>(encode: () => Result): Result {
-  const wasRefusing = isRefusing;
-  isRefusing = false;
+export function encodeLeniently<Result>(encode: () => Result): Result {
+  const wasStrict = isStrict;
+  isStrict = false;
   try {
     return encode();
   } finally {
-    isRefusing = wasRefusing;
+    isStrict = wasStrict;
   }
 }
 

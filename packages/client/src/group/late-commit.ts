@@ -53,8 +53,8 @@ export async function commitAfterLoop(
     if (!(cause instanceof SordiniError) || cause.code !== "UNKNOWN_MEMBER_ID") throw cause;
     const message =
       `Cannot commit after the loop has ended, because group ${quoted(groupId)} has other ` +
-      "members, which will read these records again. Finish and commit them in onRevoked, or " +
-      "use consumer.runBatches.";
+      "members, or keeps this one because of its instanceId. The records will be read again. " +
+      "Finish and commit them in onRevoked, or use consumer.runBatches.";
     throw new SordiniError("NON_EMPTY_GROUP", message, { cause });
   }
 }

@@ -46,9 +46,9 @@ function checkCopiedPartition(record: AnyRecord, topic: string): void {
   if (consumed === undefined || consumed === record.partition) return;
   const message =
     `Cannot change the partition in a copy of a consumed record (from ${consumed} to ` +
-    `${formatValue(record.partition)}), because the record's own number would count as no ` +
-    "choice. Name the fields instead of spreading the record: { key: record.key, value: " +
-    "record.value, headers: record.headers, timestampMs: record.timestampMs, partition }";
+    `${formatValue(record.partition)}), because the producer cannot always tell a chosen ` +
+    "partition from one that a spread has copied. Name the fields instead: { key: record.key, " +
+    "value: record.value, headers: record.headers, timestampMs: record.timestampMs, partition }";
   throw new SerializationError(message, { topic });
 }
 

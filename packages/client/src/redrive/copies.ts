@@ -71,7 +71,7 @@ export class Copies {
     const unmarked = (mismatch: string | null) => ({ record, group: null, mismatch });
     if (to !== undefined || (allGroups && unmatched !== "skip")) return unmarked(null);
     const recipient = recipientOf(letter);
-    if (recipient === null) return unmarked("does not say which group has failed it, and where");
+    if (recipient === null) return unmarked("has no header with its group or its offset");
     const position = { topic, partition: named, offset: recipient.offset };
     const isStable = end !== undefined && (await this.#isStable(position));
     if (!isStable || !(await this.#originals.equals(position, original))) {

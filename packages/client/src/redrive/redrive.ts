@@ -179,7 +179,7 @@ async function decide(
 }
 
 const skipAdvice =
-  `To skip such letters for good, add ${cliFlags({ "skip-unmatched": true })} ` +
+  `To skip every unmatched letter for good, add ${cliFlags({ "skip-unmatched": true })} ` +
   '(unmatched: "skip" in the SDK).';
 
 function tooWide(letter: ConsumedRecord, mismatch: string): SordiniError {
@@ -193,8 +193,8 @@ function tooWide(letter: ConsumedRecord, mismatch: string): SordiniError {
 function lacksRecord(letter: ConsumedRecord): SordiniError {
   return refusal(
     letter,
-    "was too large to hold its record. Such a record can only return to its own topic, so it " +
-      `must still be there, you need Read on it, and --to may name no other. ${skipAdvice}`,
+    "was too large to hold its record, and counts as unmatched: that record is gone or may not " +
+      `be read, or --to names another topic than its own. ${skipAdvice}`,
   );
 }
 

@@ -73,8 +73,8 @@ function isSameLeaf(sent: unknown, received: unknown): boolean {
   if (hasToJson(sent)) {
     return hasToJson(received) && stringifyWithBigints(sent) === stringifyWithBigints(received);
   }
-  // The fields of a class may be private, and then JSON has none of them.
-  if (isRecord(sent)) return isRecord(received) && !isInstance(sent);
+  // An instance that a transform returns may have private fields, which JSON has not stored.
+  if (isRecord(sent)) return isRecord(received) && !isInstance(received);
   return isDeepStrictEqual(sent, received);
 }
 

@@ -71,7 +71,7 @@ export function jsonSchema(
   const described = isStandard ? withoutDefaults(describe(schema)) : schema;
   const local = localSchema("JSON", described, options.references);
   const serde = isStandard
-    ? standardJson(schema, isZod(schema) ? (value) => declaredPart(schema, value) : undefined)
+    ? standardPayload(schema)
     : validatedJson(
         parseLocal(local, (own) => jsonValidator(own, "default")),
         local.schema,
@@ -101,7 +101,8 @@ export function jsonSchema(
 function readComplete(serde: Serde<unknown>, payload: Uint8Array): unknown {
   const value = serde.deserialize(payload);
   const written: unknown = JSON.parse(string.deserialize(payload));
-  if (contains(JSON.parse(serde.serialize(value) as string), written)) return value;
+  const text = serde.serializeStored?.(value) ?? serde.serialize(value);
+  if (contains(JSON.parse(text as string), written)) return value;
   throw new SchemaError(
     "The JSON schema lacks or changes a property, so different values could become equal. " +
       "Declare every property as it is written.",
@@ -126,6 +127,16 @@ function ignoresUnknownProperties(schema: StandardJsonSchema): boolean {
     ? schema["~standard"].jsonSchema.input(options)
     : describe(schema);
   return !JSON.stringify(described).includes('"additionalProperties":false');
+}
+
+function standardPayload(schema: StandardSchema): Serde<unknown> {
+  return standardJson(schema, {
+    fit: (value) => (isZod(schema) ? declaredPart(schema, value) : value),
+    // A key's bytes include its schema id, so the remedy must keep the registered schema.
+    keyAdvice:
+      "remove what changes them from the schema, such as trim(), and if it still refuses them, " +
+      "pass the text of the subject's registered schema to jsonSchema",
+  });
 }
 
 /** Readers run the schema on the stored JSON, so that JSON matches the schema's input. */
@@ -175,6 +186,7 @@ function validatedJson(validate: (value: unknown) => void, schemaText: string): 
   const serde = json();
   const declared = closedNamesIn(schemaText);
   const spellings = new Set(declared.values().map(plainSpelling));
+  // Validating through proxies is slow, so only a value with a similar name pays for it.
   const isSimilar = (name: string) => !declared.has(name) && spellings.has(plainSpelling(name));
   return {
     serialize(value) {

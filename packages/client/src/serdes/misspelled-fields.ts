@@ -1,7 +1,7 @@
 // No common interface lists a schema's fields, but every validator looks up each of them by name.
 // So this module validates a value through proxies, which note the names that are looked up.
 import { quoted } from "@sordini/base";
-import { plainSpelling, refusesMisspellings } from "@sordini/schemas/spelling";
+import { plainSpelling, isEncodingStrictly } from "@sordini/schemas/spelling";
 import { SerializationError } from "../errors.ts";
 import type { Fields } from "./json-comparison.ts";
 import { hasToJson, isRecord } from "./json-text.ts";
@@ -23,7 +23,7 @@ export function refuseMisspelled(
   unused: readonly Fields[],
   validate: (value: unknown) => unknown,
 ): void {
-  if (unused.length === 0 || !refusesMisspellings()) return;
+  if (unused.length === 0 || !isEncodingStrictly()) return;
   const observed = new Map<object, Observed>();
   for (const { object, names } of unused) {
     observed.set(object, { unused: names, lookedUp: new Set() });

@@ -11,7 +11,7 @@ import {
 } from "@bufbuild/protobuf";
 import { FeatureSet_FieldPresence } from "@bufbuild/protobuf/wkt";
 import { isDeeperThan, SchemaError, tooDeepError, valueDepthMax } from "@sordini/schemas/format";
-import { plainSpelling, refusesMisspellings } from "@sordini/schemas/spelling";
+import { plainSpelling, isEncodingStrictly } from "@sordini/schemas/spelling";
 import { findNonJson, isRecord, refuseChange } from "./json-text.ts";
 import { formatValue } from "../options/options.ts";
 
@@ -170,7 +170,7 @@ function refuseMisspelled(message: DescMessage, value: Properties): void {
     if (member === undefined) continue;
     const { name, localName } = member;
     // A field that has moved into a oneof still has its name, so it must not be left out.
-    if (!refusesMisspellings() && key !== name && key !== localName) continue;
+    if (!isEncodingStrictly() && key !== name && key !== localName) continue;
     const oneof = member.kind === "field" ? member.oneof : undefined;
     const expected = oneof ? `${oneof.localName}: { case: "${localName}", value }` : localName;
     throw new SchemaError(`The field "${key}" of ${message.typeName} must be set as ${expected}`);

@@ -11,7 +11,7 @@ import {
   type SchemaVersion,
 } from "@sordini/model/schemas";
 import { SchemaError } from "@sordini/schemas/format";
-import { allowingMisspellings } from "@sordini/schemas/spelling";
+import { encodeLeniently } from "@sordini/schemas/spelling";
 import {
   describeCandidates,
   readRecordFrame,
@@ -64,7 +64,7 @@ export function registeredSerde<Sent, Received>(
     deserialize: () => refuseCall("decode"),
     preparation: registeredPreparation(format, options),
   };
-  const serializeStored = (value: Sent) => allowingMisspellings(() => payload.serialize(value));
+  const serializeStored = (value: Sent) => encodeLeniently(() => payload.serialize(value));
   // If these were enumerable, the method in `{ ...serde, serialize }` would be ignored.
   return Object.defineProperties(serde, {
     payload: { value: payload },

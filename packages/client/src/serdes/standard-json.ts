@@ -4,7 +4,7 @@
 import { bounded, quoted } from "@sordini/base";
 import { isSerializingKey } from "@sordini/platform/key-scope";
 import { isDeeperThan, isStackOverflow, nestingDepthMax } from "@sordini/schemas/format";
-import { refusesMisspellings } from "@sordini/schemas/spelling";
+import { encodeLeniently, isEncodingStrictly } from "@sordini/schemas/spelling";
 import { SerializationError } from "../errors.ts";
 import type { Serde } from "../types/serde.ts";
 import type { SchemaIssue, SchemaResult, StandardSchema } from "../types/standard-schema.ts";
@@ -31,26 +31,32 @@ interface Schema extends StandardSchema {
   onDeepUndeclaredKey?(behavior: "delete"): StandardSchema;
 }
 
-/** Returns the part of a value that may be stored. */
-type Fit = (value: unknown) => unknown;
+/** What differs between `json(schema)` and `jsonSchema(schema)`. */
+interface Format {
+  /** Returns the part of a value that may be stored. */
+  readonly fit: (value: unknown) => unknown;
+  /** Says how to go on writing the keys that the schema would change. */
+  readonly keyAdvice: string;
+}
 
-interface Writer {
+interface Writer extends Format {
   readonly schema: Schema;
   /** The same schema, except that ArkType's also deletes undeclared fields, as the others do. */
   readonly closed: StandardSchema;
-  readonly fit: Fit;
 }
+
+const plainFormat: Format = { fit: (value) => value, keyAdvice: "use key: json<Key>()" };
 
 /** A transform that reads the clock must not fail the one send during which the clock ticks. */
 const attemptsMax = 5;
 
-/** Returns the serde of `json(schema)`. Each value passes through `fit` before it is stored. */
-export function standardJson(schema: Schema, fit: Fit = (value) => value): Serde<unknown> {
+/** Returns the serde of `json(schema)`, or that of the payload of `jsonSchema(schema)`. */
+export function standardJson(schema: Schema, format = plainFormat): Serde<unknown> {
   let writer: Writer | undefined;
   const serde: Serde<unknown> = {
     serialize(value) {
       try {
-        writer ??= { schema, closed: schema.onDeepUndeclaredKey?.("delete") ?? schema, fit };
+        writer ??= { ...format, schema, closed: schema.onDeepUndeclaredKey?.("delete") ?? schema };
         return write(writer, value);
       } catch (error) {
         throw explainOverflow(error);
@@ -64,8 +70,11 @@ export function standardJson(schema: Schema, fit: Fit = (value) => value): Serde
       }
     },
   };
-  // If the property were enumerable, the method in `{ ...serde, serialize }` would be ignored.
-  return Object.defineProperty(serde, "payload", { value: serde });
+  // If these were enumerable, the method in `{ ...serde, serialize }` would be ignored.
+  return Object.defineProperties(serde, {
+    payload: { value: serde },
+    serializeStored: { value: (value: unknown) => encodeLeniently(() => serde.serialize(value)) },
+  });
 }
 
 /** A schema's library sees a value first, and may overflow the stack below our own limit. */
@@ -77,7 +86,8 @@ function explainOverflow(cause: unknown): unknown {
 const tooDeepForSchema = "circular, or too deep for its schema's library";
 
 function write(writer: Writer, value: unknown, attempt = 1): string {
-  const { schema, closed, fit } = writer;
+  const { schema, fit } = writer;
+  const closed = isEncodingStrictly() ? writer.closed : schema;
   const isKey = isSerializingKey();
   let input = fit(value);
   let output = outputOf(validate(closed, input));
@@ -97,7 +107,7 @@ function write(writer: Writer, value: unknown, attempt = 1): string {
     if (attempt < attemptsMax) return write(writer, value, attempt + 1);
     throw problem;
   }
-  if (isKey && text !== stringifyWithBigints(input)) throw changedKey(text);
+  if (isKey && text !== stringifyWithBigints(input)) throw changedKey(text, writer);
   return text;
 }
 
@@ -119,7 +129,7 @@ function encode(schema: Schema, output: unknown): unknown {
  */
 function refuseUndeclared({ open, output }: { open: unknown; output: unknown }): void {
   const [first] = findLeftOut(open, output);
-  if (first === undefined || !refusesMisspellings()) return;
+  if (first === undefined) return;
   const field = quoted([...first.path, first.names[0]].join("."));
   throw new SerializationError(
     `the ArkType schema does not declare the field ${field}. To leave such fields out, use ` +
@@ -128,11 +138,15 @@ function refuseUndeclared({ open, output }: { open: unknown; output: unknown }):
   );
 }
 
-const oneWayAdvice =
-  "A record stores the schema's output, and each reader runs the schema on it again. " +
-  "Replace a one-way transform with z.codec(), or send with a schema that lacks it, such as " +
-  "json(z.input(Schema)), and keep the transform for readers. Hash or encrypt a value before " +
-  "you send it. A default must be valid input, and a Date needs z.coerce.date().";
+function oneWayAdvice({ "~standard": { vendor } }: Schema): string {
+  const rule =
+    "A record stores the schema's output, and each reader runs the schema on it again, so a " +
+    "default must be valid input too. If a transform masks, hashes or encrypts, call it before " +
+    "you send, and remove it from the schema. Keep any other one-way transform for the readers, " +
+    "and send with a schema that lacks it";
+  if (vendor !== "zod") return `${rule}.`;
+  return `${rule}, such as json(z.input(Schema)), or use z.codec(). A Date needs z.coerce.date().`;
+}
 
 /** Returns an error unless a reader of `text` gets `output`. */
 function checkReadBack(schema: Schema, text: string, output: unknown): SerializationError | null {
@@ -142,7 +156,7 @@ function checkReadBack(schema: Schema, text: string, output: unknown): Serializa
   } catch (cause) {
     if (isStackOverflow(cause)) throw cause;
     const reason = (cause as Error).message;
-    const message = `the value could not be read back, because ${reason}. ${oneWayAdvice}`;
+    const message = `the value could not be read back, because ${reason}. ${oneWayAdvice(schema)}`;
     return new SerializationError(message, { cause });
   }
   const change = findDifference(output, received);
@@ -150,16 +164,16 @@ function checkReadBack(schema: Schema, text: string, output: unknown): Serializa
   const isLostByJson = findNonJson(change.value, Number.isFinite)?.path.length === 0;
   if (isLostByJson && change.value !== undefined) refuseChange(change);
   return new SerializationError(
-    `the value${describeAt(change.path)} would be read back differently. ${oneWayAdvice}`,
+    `the value${describeAt(change.path)} would be read back differently. ${oneWayAdvice(schema)}`,
   );
 }
 
 /** The message leaves out the key as it was given, because an undeclared field may be a secret. */
-function changedKey(text: string): SerializationError {
+function changedKey(text: string, { keyAdvice }: Format): SerializationError {
   return new SerializationError(
     `a key's bytes choose its partition, so it must be sent exactly as its schema stores it: ` +
       `${bounded(text)}. Send it with these fields and values, in this order. If the topic ` +
-      "already has keys in the form that you sent, keep their bytes with key: json<Key>().",
+      `already has keys in the form that you sent, keep their bytes: ${keyAdvice}.`,
   );
 }
 

@@ -32,9 +32,9 @@ export interface OutgoingRecord<Key = Bytes, Value = Bytes> {
 export type RecordFor<T extends Topic> = OutgoingRecord<SentKey<T>, SentValue<T>>;
 
 /**
- * A `RecordFor<T>` as the SDK's methods accept it. It excludes `{ ...record, partition }` for a
- * consumed record, whose own number could not be told from a choice at run time. That works because
- * TypeScript refuses a plain number for a type that has only optional properties.
+ * The record type of `send`. It is `RecordFor<T>`, but rejects `{ ...record, partition }` for a
+ * consumed record at compile time. That works because TypeScript refuses a plain number for a type
+ * that has only optional properties.
  */
 export type RecordToSend<T extends Topic> =
   | (RecordFor<T> & { readonly "~copy"?: undefined })

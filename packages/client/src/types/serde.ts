@@ -23,8 +23,8 @@ export interface Serde<Sent, Received = Sent> {
   /** @internal The serde for the bytes after any schema id. Only a serde with a schema has it. */
   readonly payload?: Serde<Sent, Received> | undefined;
   /**
-   * @internal Like `payload.serialize`, for a value that was stored under an earlier schema. It
-   * does not refuse a field whose spelling has changed since.
+   * @internal Like `payload.serialize`, for a key or value that has been read from a record or a
+   * store. It refuses no undeclared field, and keeps the order of fields in which ArkType reads it.
    */
   serializeStored?(value: Sent): Uint8Array | string;
 }

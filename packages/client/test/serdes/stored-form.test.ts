@@ -140,6 +140,33 @@ test("the remedy for a refused key keeps its bytes, and a wrapped serde refuses 
   expect(stored(serde, key)).toBe(JSON.stringify(key, ["tenant", "id"]));
 });
 
+test("the remedies for a refused key of jsonSchema keep its payload and its schema", () => {
+  const registered = (serde: AnySerde) =>
+    (JSON.parse(serde.preparation!.local!.schema()) as { schema: string }).schema;
+  const trimming = jsonSchema(z.object({ tenant: z.string().trim(), id: z.number() }));
+  const strict = jsonSchema(z.strictObject({ tenant: z.string(), id: z.number() }));
+  const key = { id: 1, tenant: " acme" };
+  for (const [refusing, remedy, bytes] of [
+    [trimming, jsonSchema(z.object({ tenant: z.string(), id: z.number() })), ["tenant", "id"]],
+    [strict, jsonSchema(registered(strict)), ["id", "tenant"]],
+  ] as const) {
+    expect(() => storedKey(refusing, key)).toThrow("such as trim()");
+    expect(storedKey(remedy, key)).toBe(JSON.stringify(key, [...bytes]));
+    expect(registered(remedy)).toBe(registered(refusing));
+  }
+});
+
+test("a mask that the schema cannot read back is refused with advice that keeps it secret", () => {
+  const serde = json(z.object({ card: z.string().length(16).transform(mask) }));
+  expect(() => stored(serde, { card: "4242424242424242" })).toThrow(
+    "If a transform masks, hashes or encrypts, call it before you send",
+  );
+});
+
+test("an instance without fields is stored where the schema takes anything", () => {
+  expect(stored(json(z.object({ meta: z.any() })), { meta: new Box(1) })).toBe('{"meta":{}}');
+});
+
 test("a codec is stored through its encoder, even if it could read its own output", () => {
   const day = z.codec(z.string(), z.date(), {
     decode: toDate,
@@ -191,16 +218,17 @@ test.each<[string, z.ZodType, unknown]>([
       .transform(({ n }) => new Box(n)),
     { n: 1 },
   ],
-])("a transform that %s is refused, and can move to the readers", (_name, schema, value) => {
+])("a transform that %s is refused, and can move to the readers", (name, schema, value) => {
   expect(() => stored(json(schema), value)).toThrow("such as json(z.input(Schema))");
   const bytes = stored(json(z.input(schema)), value);
   expect(bytes).toBe(JSON.stringify(value));
-  expect(typeof read(json(schema), bytes)).toBe(typeof schema.parse(value));
+  const expected = name === "is random" ? { n: expect.any(Number) } : schema.parse(value);
+  expect(read(json(schema), bytes)).toEqual(expected);
 });
 
-test("a default that is no valid input is refused", () => {
+test("a default that is not valid input is refused", () => {
   const serde = json(z.object({ note: z.string().min(1).default("") }));
-  expect(() => stored(serde, {})).toThrow(/note: Too small.*A default must be valid input/);
+  expect(() => stored(serde, {})).toThrow(/note: Too small.*a default must be valid input/);
 });
 
 test("a transform may return an instance, or read a clock that ticks during a send", () => {

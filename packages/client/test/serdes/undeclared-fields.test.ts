@@ -220,7 +220,7 @@ describe("ArkType, whose output keeps undeclared fields,", () => {
   });
 
   test("reads a stored value of Streams after a field has left the schema", () => {
-    expect(jsonSchema(OpenArkUser).serializeStored!(row)).toBe('{"id":"1"}');
+    expect(jsonSchema(OpenArkUser).serializeStored!(row)).toBe(JSON.stringify(row));
   });
 });
 

@@ -1,7 +1,7 @@
 import { quoted } from "@sordini/base";
 import { describePath } from "../field-path.ts";
 import { SchemaError, tooDeepError, valueDepthMax } from "../format.ts";
-import { plainSpelling, refusesMisspellings, type Spellings, spellingsOf } from "../spelling.ts";
+import { plainSpelling, isEncodingStrictly, type Spellings, spellingsOf } from "../spelling.ts";
 import { AvroWriter } from "./binary.ts";
 import { encodeDefault } from "./encode.ts";
 import { type Change, scalarEncoder } from "./scalar-encoders.ts";
@@ -150,7 +150,7 @@ function recordEncoder(type: RecordType): Encoder<Fields> {
       }
       writer.leave();
       if (mismatch !== undefined) return mismatch;
-      if (!isComplete && refusesMisspellings()) writer.misspelling ??= findMisspelling(type, value);
+      if (!isComplete && isEncodingStrictly()) writer.misspelling ??= findMisspelling(type, value);
     },
     changeOf(_value, fields) {
       // Losing a field is worse than gaining one.

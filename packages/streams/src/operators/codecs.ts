@@ -63,8 +63,7 @@ function schemaValues(serde: AnySerde): Codec {
       );
     },
     decode(text) {
-      const fields = jsonValues.decode(text);
-      return deserialize(serde.serializeStored?.(fields) ?? serializeWith(serde, fields));
+      return deserialize(serializeStored(serde, jsonValues.decode(text)));
     },
   };
 }
@@ -78,6 +77,12 @@ export function payloadOf(serde: AnySerde): AnySerde {
 export function serializeWith(serde: AnySerde | undefined, value: unknown): Bytes {
   if (value === undefined) throw undefinedError();
   return checkedBytes(serde === undefined ? value : payloadOf(serde).serialize(value));
+}
+
+/** Serializes a key or value that is already stored, and so must not be refused for its fields. */
+export function serializeStored(serde: AnySerde, value: unknown): Bytes {
+  if (value === undefined) throw undefinedError();
+  return checkedBytes(serde.serializeStored?.(value) ?? serializeWith(serde, value));
 }
 
 /** Serializes a key that the application has made. `json(schema)` requires its stored form. */

@@ -10,7 +10,7 @@ import {
   copied,
   payloadOf,
   serializeKey,
-  serializeWith,
+  serializeStored,
 } from "./codecs.ts";
 
 /** Converts keys to the text of stores. */
@@ -74,7 +74,7 @@ export function keyCodecOf(serde: AnySerde): KeyCodec {
       const keyBytes = Buffer.from(text, "hex");
       return { key: payloadOf(serde).deserialize(new Uint8Array(keyBytes)), keyBytes };
     },
-    ofQuery: (key) => ({ key, keyBytes: copied(serializeWith(serde, key)) }),
+    ofQuery: (key) => ({ key, keyBytes: copied(serializeStored(serde, key)) }),
   };
 }
 

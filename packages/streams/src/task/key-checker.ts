@@ -3,7 +3,7 @@ import type { Keyed } from "../contracts/operator.ts";
 import type { InputRecord, KeyGroup, SourceNode } from "../contracts/plan.ts";
 import type { KeyCheck, KeyPin, PlacedKey } from "../contracts/task.ts";
 import { listed, StreamsError } from "../errors.ts";
-import { bufferOf, copied, haveSameBytes, serializeWith } from "../operators/codecs.ts";
+import { bufferOf, copied, haveSameBytes, serializeStored } from "../operators/codecs.ts";
 import { isPlainObject } from "../operators/property-order.ts";
 import { hashOf } from "./hashes.ts";
 import { KeyConventions } from "./key-conventions.ts";
@@ -69,12 +69,12 @@ export class KeyChecker implements KeyCheck {
     const value = hashOf(shapeOf(key));
     if (this.conventions.ruleOf(subject) === String(value)) return;
     if (!this.conventions.has(subject) && this.conventions.size >= conventionsMax) return;
-    const sortedBytes = copied(serializeWith(serde, sorted));
+    const sortedBytes = copied(serializeStored(serde, sorted));
     const pin = { subject, key: hashOf(sortedBytes), value, rules: [String(value)] };
     if (this.conventions.propose(pin)) return;
     // The order has no effect in a format such as Protobuf.
     const reversed = reordered(sorted, (names) => names.reverse());
-    if (haveSameBytes(sortedBytes, serializeWith(serde, reversed))) return;
+    if (haveSameBytes(sortedBytes, serializeStored(serde, reversed))) return;
     throw new TypeError(
       `The key ${quoted(bufferOf(keyBytes).toString())} has its properties in another order than ` +
         `earlier keys, so it could miss an equal key in ${listed(keyGroup.topics)}. Call keyBy ` +
@@ -106,7 +106,7 @@ export class KeyChecker implements KeyCheck {
     if (pinned !== value) return `earlier records place its key in partition ${pinned}`;
     const rule = this.conventions.usualRuleOf(subject);
     if (rule === null || rules.includes(rule)) return null;
-    if (rule === unknownPartitioner) return "no default partitioner has placed the other keys";
+    if (rule === unknownPartitioner) return "the earlier keys match no known partitioner";
     return `the other keys are partitioned by ${rule}`;
   }
 
@@ -159,7 +159,7 @@ function wrongPartition(group: KeyGroup, record: InputRecord, reason: string): S
   );
 }
 
-/** The declaration cannot replace a function without new stores, and does not fit a `keyBy`. */
+/** `partitioner: "custom"` is no remedy after a `keyBy`, or if a partitioner function is set. */
 function declarationAdvice({ topics, tables, hasRepartition, partitioner }: KeyGroup): string {
   if (hasRepartition || partitioner !== undefined) return "";
   const calls = topics.map(

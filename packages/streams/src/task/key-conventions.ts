@@ -70,8 +70,8 @@ export class KeyConventions {
   /** Returns a pin for each subject to which this one applies. */
   #split({ topicSubject, ...pin }: KeyPin): KeyPin[] {
     if (topicSubject === undefined) return [pin];
-    // A key that the join has pinned through one topic must be in that partition of the others too,
-    // whichever rule they have.
+    // A key that is pinned through one topic of a join must have the same partition in the others,
+    // even if their partitioner disagrees.
     const rule = this.usualRuleOf(topicSubject);
     const overridesRule =
       rule !== null && !pin.rules.includes(rule) && this.pinsOf(pin.subject).has(pin.key);

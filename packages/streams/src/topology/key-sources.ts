@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { quoted } from "@sordini/base";
 import type { Bytes } from "@sordini/client";
 import type { InputRecord } from "../contracts/plan.ts";
-import { type AnySerde, bufferOf, haveSameBytes, serializeWith } from "../operators/codecs.ts";
+import { type AnySerde, bufferOf, haveSameBytes, serializeStored } from "../operators/codecs.ts";
 import { isText, type KeyCodec, keyCodecOf } from "../operators/keys.ts";
 import { invalidTopology } from "./validation.ts";
 
@@ -53,7 +53,7 @@ export function checkedKeyCodec(sources: readonly KeySource[], label: string): K
 export function requireOneEncoding(sources: readonly KeySource[], user: string): void {
   const { serde } = sources[0] as KeySource;
   const check: KeyCheck = (key, bytes) => {
-    const expected = serializeWith(serde, key);
+    const expected = serializeStored(serde, key);
     if (!haveSameBytes(expected, bytes)) {
       throw new TypeError(
         `The key is encoded as ${formatBytes(bytes)}, but ${user} would look for ` +

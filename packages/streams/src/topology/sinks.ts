@@ -12,6 +12,7 @@ import {
   haveSameBytes,
   payloadOf,
   serializeKey,
+  serializeStored,
   serializeWith,
 } from "../operators/codecs.ts";
 import { appendCover, splitCover, withCover } from "../operators/covers.ts";
@@ -74,11 +75,11 @@ function keyWriter({ keySources }: Outlet, serde: AnySerde): (keyed: Keyed) => B
 
 /** Returns whether `serde` reads the bytes as a key that it writes like `key`. */
 function isEncodingOf(serde: AnySerde, key: unknown, keyBytes: Bytes): boolean {
-  const own = copied(serializeWith(serde, key));
+  const own = copied(serializeStored(serde, key));
   if (haveSameBytes(own, keyBytes)) return true;
   try {
     const reread = payloadOf(serde).deserialize(bufferOf(keyBytes));
-    return haveSameBytes(serializeWith(serde, reread), own);
+    return haveSameBytes(serializeStored(serde, reread), own);
   } catch {
     // The sink's serde cannot read the source's format, so the key is converted.
     return false;

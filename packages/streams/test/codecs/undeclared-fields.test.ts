@@ -1,4 +1,5 @@
 import { json, string } from "@sordini/client";
+import { type } from "arktype";
 import * as v from "valibot";
 import { expect, test } from "vitest";
 import { testDriver, topology } from "../../src/index.ts";
@@ -61,4 +62,22 @@ test("a stored key keeps its bytes in a sink whose schema would store it differe
   const driver = testDriver(app);
   await driver.send("in", { key: JSON.stringify(row), value: "v" });
   expect(driver.read("out")).toMatchObject([{ key: JSON.stringify(row) }]);
+});
+
+test("a stored key of ArkType keeps its fields and their order in a join and a query", async () => {
+  const key = () => json(type({ tenant: "string", id: "string" }));
+  const app = topology("app", ({ stream, table }) => {
+    const users = table({ name: "table", key: key(), value: string });
+    stream({ name: "in", key: key() })
+      .join(users, (value) => value)
+      .to({ name: "out", key: key() });
+    return { users };
+  });
+  const driver = testDriver(app);
+  const stored = { ...row, tenant: "acme" };
+  for (const name of ["table", "in"]) {
+    await driver.send(name, { key: JSON.stringify(stored), value: "v" });
+  }
+  expect(driver.read("out")).toMatchObject([{ key: JSON.stringify(stored) }]);
+  expect(await driver.tables.users.get(stored)).toBe("v");
 });
