@@ -30,11 +30,32 @@ export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   for (const field in record) if (!isRecordField(field)) checkOtherField(record, field, name);
   const { key = null, value, headers, partition } = record;
   if (partition !== undefined) checkCopiedPartition(record, name);
+  const keyBytes = toBytes(definition?.key, key, { topic: name, side: "key" });
+  const isSentBack = (record as { topic?: unknown }).topic === name && keyBytes !== null;
   return {
-    key: toBytes(definition?.key, key, { topic: name, side: "key" }),
+    key: isSentBack ? storedKeyOf(record, keyBytes, definition?.key) : keyBytes,
     value: toBytes(definition?.value, value, { topic: name, side: "value" }),
     headers: headers === undefined ? undefined : withoutInherited(toHeaders(headers, name), record),
   };
+}
+
+/**
+ * Returns the bytes with which a consumed record's own topic has its key, unless that key has been
+ * changed. Another producer may write a key differently, and a tombstone would then miss it.
+ */
+function storedKeyOf(record: AnyRecord, serialized: Bytes, serde: AnySerde | undefined): Bytes {
+  const stored = consumedOriginOf(record)?.key;
+  if (!stored || serde === undefined || serde.preparation !== undefined) return serialized;
+  const expected = Buffer.from(serialized);
+  try {
+    const isSame = expected.equals(
+      Buffer.from(serde.serialize(serde.deserialize(stored) as never)),
+    );
+    return isSame ? stored : expected;
+  } catch {
+    // The record was read with another serde, so its key is meant to be converted.
+    return expected;
+  }
 }
 
 /**

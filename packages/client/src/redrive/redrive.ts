@@ -2,9 +2,10 @@ import { chunkBytesMax } from "@sordini/base";
 import { cliFlags } from "@sordini/base/commands";
 import { copyReaderOption, redriveGroupOf } from "@sordini/model";
 import { isInternalTopic } from "@sordini/model/internal-topics";
-import { SordiniError } from "../errors.ts";
+import { NonRetriableError, SordiniError } from "../errors.ts";
 import * as is from "../options/option-schemas.ts";
 import { checkArray, checkTypes, invalid } from "../options/options.ts";
+import { isTooLarge } from "../run/dead-letters.ts";
 import type { ClientApi } from "../types/client.ts";
 import type { ConsumedRecord, ConsumerOptions } from "../types/consumer.ts";
 import type { TransactionalHandler } from "../types/group.ts";
@@ -109,13 +110,21 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
     tally.add(letter, decision);
   };
   // A dead letter may fit its topic's size limit only when it is compressed.
-  await consumer.run(topic, send, {
-    transactionalId: group,
-    producer: { compression: "gzip" },
-    signal,
-  });
+  await consumer
+    .run(topic, send, { transactionalId: group, producer: { compression: "gzip" }, signal })
+    .catch(explainTooLarge);
   await handled.updateCounts();
   return tally.summary({ isComplete });
+}
+
+/** A record that has just fit its topic no longer does with the mark of a copy. */
+function explainTooLarge(error: unknown): never {
+  if (!(error instanceof NonRetriableError) || !isTooLarge(error.cause)) throw error;
+  const { topic } = error.cause as SordiniError;
+  const message =
+    `A dead letter's copy, which has one more header than its original, is too large for topic ` +
+    `"${topic}". Raise that topic's max.message.bytes by at least 1000, and redrive again.`;
+  throw new SordiniError("POLICY_VIOLATION", message, { topic, cause: error.cause });
 }
 
 function allowedTopicsOf({ topic, to, allowedTopics }: RedriveOptions): readonly string[] {

@@ -6,6 +6,13 @@ import { type Change, checkDepth, hasToJson, inside, isRecord } from "./json-tex
 
 type Members = Readonly<Record<string | number, unknown>>;
 
+/** The objects that two values have at one path. */
+export interface Pair {
+  readonly path: Change["path"];
+  readonly object: Members;
+  readonly counterpart: Members;
+}
+
 /** Some fields of one object in a value. */
 export interface Fields {
   readonly path: Change["path"];
@@ -82,58 +89,36 @@ function isInstance(object: object): boolean {
   return ![Object.prototype, null].includes(Object.getPrototypeOf(object));
 }
 
-/** Returns whether an object of a schema's input has `toJSON`, and has a part in the output. */
-export function hasModel(input: unknown, output: unknown): boolean {
-  let isFound = false;
-  const visit = (object: Members): void => {
-    isFound ||= hasToJson(object);
-  };
-  visitObjects(input, output, { visit, path: [] });
-  return isFound;
-}
-
-/** Lists the fields of `whole` that have a value, and that `part` lacks. */
-export function findLeftOut(whole: unknown, part: unknown): Fields[] {
-  return findFields(whole, part, (name, counterpart) => counterpart[name] === undefined);
-}
-
-/** Lists the defined fields that pass a test, in the objects that `value` and `other` both have. */
-export function findFields(
-  value: unknown,
-  other: unknown,
-  test: (name: string, counterpart: Members) => boolean,
-): Fields[] {
-  const found: Fields[] = [];
-  const visit: Walk["visit"] = (object, counterpart, path) => {
-    let names: string[] | undefined;
-    for (const name of Object.keys(object)) {
-      if (test(name, counterpart) && object[name] !== undefined) (names ??= []).push(name);
+/** Lists the objects of `value` together with the objects that `other` has at the same paths. */
+export function pairsOf(value: unknown, other: unknown): Pair[] {
+  const pairs: Pair[] = [];
+  const visit = (object: unknown, counterpart: unknown, path: Pair["path"]): void => {
+    const isArray = Array.isArray(object) && Array.isArray(counterpart);
+    if (!isArray && !(isRecord(object) && isRecord(counterpart))) return;
+    checkDepth(path.length);
+    const pair = { path, object: object as Members, counterpart: counterpart as Members };
+    if (!isArray) pairs.push(pair);
+    if (hasToJson(counterpart)) return;
+    for (const step of isArray ? counterpart.keys() : Object.keys(pair.counterpart)) {
+      const inner = pair.counterpart[step];
+      if (typeof inner === "object") visit(pair.object[step], inner, [...path, step]);
     }
-    if (names !== undefined) found.push({ path: [...path], object, names });
   };
-  visitObjects(value, other, { visit, path: [] });
+  visit(value, other, []);
+  return pairs;
+}
+
+/** Lists the defined fields that pass a test. By default, those are the ones that were left out. */
+export function findFields(pairs: readonly Pair[], test = isLeftOut): Fields[] {
+  const found: Fields[] = [];
+  for (const { path, object, counterpart } of pairs) {
+    const isFound = (name: string) => test(name, counterpart) && object[name] !== undefined;
+    const names = Object.keys(object).filter(isFound);
+    if (names.length > 0) found.push({ path, object, names });
+  }
   return found;
 }
 
-interface Walk {
-  readonly visit: (object: Members, counterpart: Members, path: Change["path"]) => void;
-  /** The path of the current object. It changes during the walk. */
-  readonly path: Change["path"];
-}
-
-/** Visits each object of `value` that has a counterpart in `other`. */
-function visitObjects(value: unknown, other: unknown, walk: Walk): void {
-  const isArray = Array.isArray(value) && Array.isArray(other);
-  if (!isArray && !(isRecord(value) && isRecord(other))) return;
-  const { visit, path } = walk;
-  checkDepth(path.length);
-  const [object, counterpart] = [value as Members, other as Members];
-  if (!isArray) visit(object, counterpart, path);
-  if (hasToJson(counterpart)) return;
-  for (const step of isArray ? other.keys() : Object.keys(counterpart)) {
-    if (typeof counterpart[step] !== "object") continue;
-    path.push(step);
-    visitObjects(object[step], counterpart[step], walk);
-    path.pop();
-  }
+function isLeftOut(name: string, counterpart: Members): boolean {
+  return counterpart[name] === undefined;
 }

@@ -12,11 +12,14 @@ type Members = Readonly<Record<string | symbol, unknown>>;
 interface Observed {
   readonly unused: readonly string[];
   readonly lookedUp: Set<string | symbol>;
+  /** A field that the proxy adds to the object. */
+  added?: { readonly name: string; readonly value: unknown };
 }
 
 /**
  * Throws SerializationError if `validate` never looks up one of the `unused` fields of `value`, but
- * misses a field whose name differs only in case, `_` or `-`.
+ * misses a field whose name differs only in case, `_` or `-`. `validate` returns the schema's
+ * output, if it has one, and throws for an invalid value.
  */
 export function refuseMisspelled(
   value: unknown,
@@ -28,23 +31,45 @@ export function refuseMisspelled(
   for (const { object, names } of unused) {
     observed.set(object, { unused: names, lookedUp: new Set() });
   }
-  try {
-    validate(proxyOf(value, observed));
-  } catch {
-    // The value itself is valid, so a function of the schema has only refused its proxy.
-    return;
-  }
-  for (const { path, object, names } of unused) {
-    const { lookedUp } = observed.get(object) as Observed;
-    for (const missing of lookedUp) {
-      if (typeof missing !== "string" || missing in object) continue;
-      const spelling = plainSpelling(missing);
-      const name = names.find((each) => plainSpelling(each) === spelling && !lookedUp.has(each));
-      if (name === undefined) continue;
-      const field = quoted([...path, name].join("."));
-      throw new SerializationError(`the field ${field} must be set as ${missing}`);
+  const run = (): unknown => {
+    try {
+      return validate(proxyOf(value, observed));
+    } catch {
+      // A function of the schema may refuse a proxy. The lookups before that still count.
+      return undefined;
     }
+  };
+  run();
+  const candidates = unused.flatMap(({ path, object }) => {
+    const own = observed.get(object) as Observed;
+    const found = findSimilar(object, own);
+    if (found === undefined) return [];
+    own.added = { name: found.missing, value: (object as Members)[found.name] };
+    return [{ path, ...found }];
+  });
+  if (candidates.length === 0) return;
+  // A lookup may come from an option of a union that does not fit. The output then lacks the field
+  // even if it is spelled in the other way.
+  const output = run();
+  for (const { path, name, missing } of candidates) {
+    const parent = path.reduce((part: unknown, step) => Object(part)[step], output);
+    if (isRecord(parent) && parent[missing] === undefined) continue;
+    const field = quoted([...path, name].join("."));
+    throw new SerializationError(`the field ${field} must be set as ${missing}`);
   }
+}
+
+function findSimilar(
+  object: object,
+  { unused, lookedUp }: Observed,
+): { readonly name: string; readonly missing: string } | undefined {
+  for (const missing of lookedUp) {
+    if (typeof missing !== "string" || missing in object) continue;
+    const spelling = plainSpelling(missing);
+    const name = unused.find((each) => plainSpelling(each) === spelling && !lookedUp.has(each));
+    if (name !== undefined) return { name, missing };
+  }
+  return undefined;
 }
 
 function proxyOf(value: unknown, observed: ReadonlyMap<object, Observed>): unknown {
@@ -56,13 +81,15 @@ function proxyOf(value: unknown, observed: ReadonlyMap<object, Observed>): unkno
   const copy = { ...value };
   // A validator that copies the whole object must not count as looking up the unused fields.
   for (const name of own?.unused ?? []) Reflect.deleteProperty(copy, name);
+  if (own?.added) Reflect.set(copy, own.added.name, own.added.value);
   return new Proxy(copy, {
     has(_copy, name) {
       own?.lookedUp.add(name);
-      return name in value;
+      return name in value || name === own?.added?.name;
     },
     get(_copy, name) {
       own?.lookedUp.add(name);
+      if (name === own?.added?.name) return own.added.value;
       return proxyOf((value as Members)[name], observed);
     },
   });

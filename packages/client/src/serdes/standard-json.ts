@@ -9,11 +9,18 @@ import { SerializationError } from "../errors.ts";
 import type { Serde } from "../types/serde.ts";
 import type { SchemaIssue, SchemaResult, StandardSchema } from "../types/standard-schema.ts";
 import { stringifyWithBigints } from "./json-bigints.ts";
-import { findDifference, findLeftOut, hasModel, hasSameContent } from "./json-comparison.ts";
+import {
+  findDifference,
+  findFields,
+  hasSameContent,
+  type Pair,
+  pairsOf,
+} from "./json-comparison.ts";
 import {
   describeAt,
   findNonJson,
   hasLargeNumber,
+  hasToJson,
   isPlainJson,
   jsonTextOf,
   parseExactJson,
@@ -94,21 +101,41 @@ function write(writer: Writer, value: unknown, attempt = 1): string {
   // Usually the schema has changed nothing, and then it has already read the stored form.
   if (!isKey && hasSameContent(value, output) && isPlainJson(output)) return JSON.stringify(output);
   // A schema reads the properties of an ORM's model, which its `toJSON` may mask or hide.
-  if (hasModel(input, output)) {
+  const models = pairsOf(input, output).filter(({ object }) => hasToJson(object));
+  if (models.length > 0) {
+    models.forEach(refuseHiddenField);
     input = parseExactJson(stringifyWithBigints(input));
     output = outputOf(validate(closed, input), "the result of toJSON does not match the schema");
   }
   const stored = fit(encode(schema, output));
-  refuseMisspelled(value, findLeftOut(value, stored), (each) => validate(schema, each));
-  if (closed !== schema) refuseUndeclared({ open: outputOf(validate(schema, input)), output });
+  const given = models.length > 0 ? input : value;
+  const leftOut = findFields(pairsOf(given, stored));
+  refuseMisspelled(given, leftOut, (each) => outputOf(validate(schema, each)));
+  const open = closed === schema ? output : outputOf(validate(schema, input));
+  if (open !== output) refuseUndeclared({ open, output });
   const text = stringifyWithBigints(stored);
   const problem = checkReadBack(schema, text, output);
   if (problem !== null) {
     if (attempt < attemptsMax) return write(writer, value, attempt + 1);
     throw problem;
   }
-  if (isKey && text !== stringifyWithBigints(input)) throw changedKey(text, writer);
+  if (isKey && text !== stringifyWithBigints(input)) {
+    throw changedKey(writer, text, open === output ? text : stringifyWithBigints(open));
+  }
   return text;
+}
+
+/** `toJSON` may omit a field on purpose, or only because it is a getter, like Mongoose's `id`. */
+function refuseHiddenField({ path, object, counterpart }: Pair): void {
+  if (hasToJson(counterpart)) return;
+  const shown: Pair["object"] = Object((object as { toJSON(): unknown }).toJSON());
+  const isHidden = (name: string) => object[name] !== undefined && shown[name] === undefined;
+  const hidden = Object.keys(counterpart).find(isHidden);
+  if (hidden === undefined) return;
+  throw new SerializationError(
+    `the schema takes the field ${quoted([...path, hidden].join("."))}, but its object's toJSON ` +
+      "omits it. Send the result of toJSON(), and add that field if it may be stored.",
+  );
 }
 
 /** Reverses Zod's codecs. Any other output is its own stored form, if it reads back the same. */
@@ -128,7 +155,7 @@ function encode(schema: Schema, output: unknown): unknown {
  * those. Storing one could leak it, and deleting one would take it from the readers.
  */
 function refuseUndeclared({ open, output }: { open: unknown; output: unknown }): void {
-  const [first] = findLeftOut(open, output);
+  const [first] = findFields(pairsOf(open, output));
   if (first === undefined) return;
   const field = quoted([...first.path, first.names[0]].join("."));
   throw new SerializationError(
@@ -141,11 +168,14 @@ function refuseUndeclared({ open, output }: { open: unknown; output: unknown }):
 function oneWayAdvice({ "~standard": { vendor } }: Schema): string {
   const rule =
     "A record stores the schema's output, and each reader runs the schema on it again, so a " +
-    "default must be valid input too. If a transform masks, hashes or encrypts, call it before " +
-    "you send, and remove it from the schema. Keep any other one-way transform for the readers, " +
-    "and send with a schema that lacks it";
+    "default must be valid input too. If the transform masks, hashes or encrypts, call it before " +
+    "you send, and remove it from the schema. Otherwise, remove only that transform from the " +
+    "sender's schema, and keep it for the readers";
   if (vendor !== "zod") return `${rule}.`;
-  return `${rule}, such as json(z.input(Schema)), or use z.codec(). A Date needs z.coerce.date().`;
+  return (
+    `${rule}, as in z.string() for z.string().transform(Number). Or replace every transform ` +
+    "with z.codec() or overwrite(). A Date needs z.coerce.date()."
+  );
 }
 
 /** Returns an error unless a reader of `text` gets `output`. */
@@ -168,12 +198,17 @@ function checkReadBack(schema: Schema, text: string, output: unknown): Serializa
   );
 }
 
-/** The message leaves out the key as it was given, because an undeclared field may be a secret. */
-function changedKey(text: string, { keyAdvice }: Format): SerializationError {
+/**
+ * The message leaves out the key as it was given, because an undeclared field may be a secret.
+ * `unsorted` is ArkType's own output, whose fields have the given order, followed by the defaults.
+ */
+function changedKey({ keyAdvice }: Format, text: string, unsorted: string): SerializationError {
+  const example = unsorted === text ? "" : `, such as ${bounded(unsorted)}`;
   return new SerializationError(
     `a key's bytes choose its partition, so it must be sent exactly as its schema stores it: ` +
-      `${bounded(text)}. Send it with these fields and values, in this order. If the topic ` +
-      `already has keys in the form that you sent, keep their bytes: ${keyAdvice}.`,
+      `${bounded(text)}. Send it with these fields and values, in this order. If the topic's ` +
+      `existing keys have another form${example}, keep their bytes: ${keyAdvice}, and send that ` +
+      "form.",
   );
 }
 

@@ -327,7 +327,8 @@ export interface Consumer extends AsyncDisposable {
    *
    * Code that reads ahead must pass `offsets`, because a loop's records count as finished once the
    * next is requested. With `autoCommitMs: false`, it may also do so after the loop has ended. That
-   * rejects with `NON_EMPTY_GROUP` if other members have taken over.
+   * rejects with `NON_EMPTY_GROUP` if the group has other members or this one has an `instanceId`,
+   * and with `FENCED_MEMBER_EPOCH` if the group's offset has moved since.
    *
    * Otherwise call this only during a loop, or from a handler or a rebalance hook. Rejects with
    * `FENCED_MEMBER_EPOCH` if the partitions were lost (the loop can continue), and with

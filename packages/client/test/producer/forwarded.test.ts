@@ -1,7 +1,8 @@
 import { deepStrictEqual } from "node:assert";
 import { inspect } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
-import { Client, type ConsumedRecord, partitionOfKey } from "../../src/index.ts";
+import { z } from "zod";
+import { Client, type ConsumedRecord, json, partitionOfKey } from "../../src/index.ts";
 import { Outbox } from "../../src/run/outbox.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
 
@@ -103,4 +104,20 @@ test("the origin is not in JSON, and keeps equal records equal", async () => {
   const fields = ["topic", "partition", "offset", "timestampMs", "key", "value", "headers"];
   expect(Object.keys(JSON.parse(JSON.stringify({ ...record })))).toEqual(fields);
   expect(inspect(record)).not.toContain("Symbol");
+});
+
+test("a copy for the record's own topic keeps the bytes of an unchanged key", async () => {
+  const { client } = await start();
+  const stored = '{"id": 1, "tenant": "acme"}';
+  await client.producer().send("same", { key: stored, value: "v", partition: own });
+  for (const key of [json(z.object({ tenant: z.string(), id: z.number() })), json<object>()]) {
+    const topic = { name: "same", key };
+    for await (const record of client.consumer({ from: "earliest" }).subscribe(topic)) {
+      const tombstone = await client.encode(topic, { ...record, value: null });
+      expect(tombstone).toMatchObject({ key: Buffer.from(stored), partition: own });
+      const other = await client.encode(topic, { ...record, key: { tenant: "acme", id: 2 } });
+      expect(String(other.key)).toBe('{"tenant":"acme","id":2}');
+      break;
+    }
+  }
 });

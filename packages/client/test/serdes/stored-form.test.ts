@@ -140,6 +140,13 @@ test("the remedy for a refused key keeps its bytes, and a wrapped serde refuses 
   expect(stored(serde, key)).toBe(JSON.stringify(key, ["tenant", "id"]));
 });
 
+test("a refused key of ArkType shows the form with its defaults last too", () => {
+  const serde = json(type({ tenant: "string = 'main'", id: "string" }));
+  expect(() => storedKey(serde, { id: "1" })).toThrow(
+    /it: {"tenant":"main","id":"1"}\..*such as {"id":"1","tenant":"main"}/,
+  );
+});
+
 test("the remedies for a refused key of jsonSchema keep its payload and its schema", () => {
   const registered = (serde: AnySerde) =>
     (JSON.parse(serde.preparation!.local!.schema()) as { schema: string }).schema;
@@ -159,7 +166,7 @@ test("the remedies for a refused key of jsonSchema keep its payload and its sche
 test("a mask that the schema cannot read back is refused with advice that keeps it secret", () => {
   const serde = json(z.object({ card: z.string().length(16).transform(mask) }));
   expect(() => stored(serde, { card: "4242424242424242" })).toThrow(
-    "If a transform masks, hashes or encrypts, call it before you send",
+    "If the transform masks, hashes or encrypts, call it before you send",
   );
 });
 
@@ -207,7 +214,6 @@ test.each<[string, z.ZodType, unknown]>([
   ["changes its own output", z.string().transform(hash), "ada"],
   ["renames", z.object({ a: z.string().optional() }).transform(({ a }) => ({ b: a })), { a: "x" }],
   ["throws for its output", z.string().transform((each) => JSON.parse(each)), '"x"'],
-  ["is random", z.object({}).transform(() => ({ n: Math.random() })), {}],
   ["returns a Set", z.array(z.string()).transform((all) => new Set(all)), ["a"]],
   ["returns nothing", z.string().transform(() => {}), "a"],
   [
@@ -218,12 +224,18 @@ test.each<[string, z.ZodType, unknown]>([
       .transform(({ n }) => new Box(n)),
     { n: 1 },
   ],
-])("a transform that %s is refused, and can move to the readers", (name, schema, value) => {
-  expect(() => stored(json(schema), value)).toThrow("such as json(z.input(Schema))");
+])("a transform that %s is refused, and can move to the readers", (_name, schema, value) => {
+  expect(() => stored(json(schema), value)).toThrow(
+    "remove only that transform from the sender's schema",
+  );
   const bytes = stored(json(z.input(schema)), value);
   expect(bytes).toBe(JSON.stringify(value));
-  const expected = name === "is random" ? { n: expect.any(Number) } : schema.parse(value);
-  expect(read(json(schema), bytes)).toEqual(expected);
+  expect(read(json(schema), bytes)).toEqual(schema.parse(value));
+});
+
+test("a transform that would give each reader another random value is refused", () => {
+  const serde = json(z.object({}).transform(() => ({ n: Math.random() })));
+  expect(() => stored(serde, {})).toThrow('at "n" would be read back differently');
 });
 
 test("a default that is not valid input is refused", () => {

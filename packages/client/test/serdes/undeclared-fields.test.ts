@@ -294,9 +294,27 @@ test.each<[StandardSchema]>([
   expect(stored(json(schema), [new Model()])).toBe('[{"card":"4242"}]');
 });
 
+test.each<[StandardSchema]>([
+  [User.partial()],
+  [z.object({ id: z.string().default("generated") })],
+  [v.partial(ValibotUser)],
+])("a getter that toJSON omits is neither lost nor stored unasked (%#)", (schema) => {
+  class Document {
+    get id() {
+      return "1";
+    }
+    toJSON() {
+      return { _id: "1" };
+    }
+  }
+  const document = new Document();
+  expect(() => stored(json(schema), document)).toThrow('field "id", but its object');
+  expect(stored(json(schema), { ...document.toJSON(), id: document.id })).toBe('{"id":"1"}');
+});
+
 test("a toJSON that omits a required field, and an asynchronous schema, are refused", () => {
   const model = { ...row, toJSON: () => ({ hash: "secret" }) };
-  expect(() => stored(json(User), model)).toThrow("the result of toJSON does not match");
+  expect(() => stored(json(User), model)).toThrow("toJSON omits it");
   expect(() => stored(json(User.refine(async () => true)), row)).toThrow("asynchronously");
 });
 
@@ -365,6 +383,24 @@ describe.each<[string, AnySerde]>([
     ];
     expect(read(serde, { orders })).toMatchObject({ orders: [user, user] });
   });
+});
+
+test("a misspelled column is refused in a model too, and if a refinement clones the value", () => {
+  const model = { toJSON: () => ({ id: "1", discount_cents: 500 }), id: "1" };
+  const cloning = Order.extend({ data: z.unknown().refine((each) => structuredClone(each)) });
+  for (const [schema, value] of [
+    [Order, model],
+    [cloning, { ...model.toJSON(), data: {} }],
+  ] as const) {
+    expect(() => stored(json(schema), value)).toThrow("must be set as discountCents");
+  }
+});
+
+test("a field is not misspelled because an option that does not fit has its spelling", () => {
+  const [first, second] = [Order.extend({ is: z.literal(1) }), User.extend({ is: z.literal(2) })];
+  const serde = json(z.array(first.or(second)));
+  expect(stored(serde, [{ id: "1", is: 2, discount_cents: 5 }])).toBe('[{"id":"1","is":2}]');
+  expect(() => stored(serde, [{ id: "1", is: 1, discount_cents: 5 }])).toThrow("must be set as");
 });
 
 test("a spelling that another part of the schema declares is not refused", () => {

@@ -35,6 +35,27 @@ test("a dead letter loses its stack only if it does not fit otherwise", async ()
   }
 });
 
+test("a redrive names the limit that the copy of a nearly too large record exceeds", async () => {
+  await using cluster = await startCluster({ brokers: 1 });
+  await using client = new Client({ bootstrap: cluster.bootstrap });
+  const [name, deadLetter] = ["nearly-full", "nearly-full-failed"];
+  const config = { "max.message.bytes": "5000" };
+  const admin = client.admin();
+  await admin.createTopics(
+    [name, deadLetter].map((each) => ({ name: each, partitions: 1, config })),
+  );
+  await client.producer().send(name, { value: randomBytes(4_900) });
+  const fail = () => Promise.reject(new NonRetriableError("no"));
+  await client.consumer({ group: name, ...toTheEnd }).run(name, fail, { deadLetter, onError() {} });
+  const source = { topic: deadLetter, allowedTopics: [name] };
+  await expect(redrive(client, source)).rejects.toThrow("Raise that topic's max.message.bytes");
+  const resource = { type: "topic", name } as const;
+  await admin.alterConfigs([{ resource, key: "max.message.bytes", value: "6000" }]);
+  await expect
+    .poll(() => redrive(client, source), { timeout: 30_000 })
+    .toMatchObject({ destinations: [{ topic: name, count: 1 }] });
+});
+
 describe.each(["plain", "transactional", "queue"] as const)("a %s writer", (writer) => {
   // On Kafka, all tests share one cluster.
   const name = `orders-${writer}`;
@@ -90,7 +111,7 @@ describe.each(["plain", "transactional", "queue"] as const)("a %s writer", (writ
 
       await admin.createTopics([{ name: `${name}-other` }]);
       const elsewhere = redrive(client, { topic: deadLetter, to: `${name}-other` });
-      await expect(elsewhere).rejects.toThrow("only return to its own topic");
+      await expect(elsewhere).rejects.toThrow("names another topic than its own");
       const groups = [{ group, topic: name, count: 2 }];
       const summary = await redrive(client, source);
       expect(summary).toMatchObject({ groups, skipped: 0 });

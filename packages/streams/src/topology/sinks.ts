@@ -1,4 +1,5 @@
-import { type Bytes, type RecordSide, type Topic } from "@sordini/client";
+import { isDeepStrictEqual } from "node:util";
+import { type Bytes, json, type RecordSide, type Topic } from "@sordini/client";
 import type { Keyed } from "../contracts/operator.ts";
 import type { SinkNode, SourceNode } from "../contracts/plan.ts";
 import { checkedTime } from "../operators/checks.ts";
@@ -79,7 +80,11 @@ function isEncodingOf(serde: AnySerde, key: unknown, keyBytes: Bytes): boolean {
   if (haveSameBytes(own, keyBytes)) return true;
   try {
     const reread = payloadOf(serde).deserialize(bufferOf(keyBytes));
-    return haveSameBytes(serializeStored(serde, reread), own);
+    if (!haveSameBytes(serializeStored(serde, reread), own)) return false;
+    // The sink's JSON schema may mask or leave out a field that the source's serde has kept.
+    if (payloadOf(serde).serializeStored === undefined) return true;
+    const contentOf = (bytes: Bytes): unknown => json().deserialize(bufferOf(bytes));
+    return isDeepStrictEqual(reread, key) || isDeepStrictEqual(contentOf(own), contentOf(keyBytes));
   } catch {
     // The sink's serde cannot read the source's format, so the key is converted.
     return false;

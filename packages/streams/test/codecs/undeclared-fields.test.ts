@@ -81,3 +81,14 @@ test("a stored key of ArkType keeps its fields and their order in a join and a q
   expect(driver.read("out")).toMatchObject([{ key: JSON.stringify(stored) }]);
   expect(await driver.tables.users.get(stored)).toBe("v");
 });
+
+test("a sink refuses a key with a field that only its own schema leaves out", async () => {
+  const app = topology("app", ({ stream }) => {
+    stream({ name: "in", key: json<typeof row>() }).to({ name: "out", key: json(User) });
+  });
+  const driver = testDriver(app);
+  await driver.send("in", { key: '{ "id": "1" }', value: "v" });
+  expect(driver.read("out")).toMatchObject([{ key: '{ "id": "1" }' }]);
+  const wide = driver.send("in", { key: JSON.stringify(row), value: "v" });
+  await expect(wide).rejects.toThrow("as its schema stores it");
+});

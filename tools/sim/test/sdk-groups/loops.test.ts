@@ -149,6 +149,25 @@ test(
 );
 
 test(
+  "a commit after a loop neither rewinds another member nor undoes a reset",
+  withCluster(1, async (fixture) => {
+    await fixture.send(5);
+    const { consumer } = fixture.service({ stopAtEnd: true, autoCommitMs: false });
+    const next = (offset: number) => [{ topic: orders.name, partition: 0, offset }];
+    await Array.fromAsync(consumer.subscribe(orders));
+    await Promise.all([1, 2, 3].map((offset) => consumer.commit(next(offset))));
+    expect(await fixture.committed()).toEqual([3]);
+    await fixture.reader({ stopAtEnd: true }).ended;
+    await expect(consumer.commit(next(4))).rejects.toThrow("has moved from 3 to 5");
+    const admin = fixture.sdk.admin();
+    const [group] = await admin.listGroups();
+    await admin.resetGroupOffsets(group!.group, { topics: [orders.name], to: "earliest" });
+    await expect(consumer.commit(next(4))).rejects.toThrow("has moved from 3 to 0");
+    expect(await fixture.committed()).toEqual([0]);
+  }),
+);
+
+test(
   "a commit after a loop skips no record of a recreated topic",
   withCluster(1, async (fixture) => {
     await fixture.send(3);
