@@ -71,8 +71,8 @@ async function commitAfterLoop(
     if (!(cause instanceof SordiniError) || cause.code !== "UNKNOWN_MEMBER_ID") throw cause;
     const message =
       `Cannot commit after the loop has ended, because group ${quoted(groupId)} has other ` +
-      "members, or keeps this one because of its instanceId. The records will be read again. " +
-      "Finish and commit them in onRevoked, or use consumer.runBatches.";
+      "members, or this consumer is a static member (instanceId). The records will be read " +
+      "again. Finish and commit them in onRevoked, or use consumer.runBatches.";
     throw new SordiniError("NON_EMPTY_GROUP", message, { cause });
   }
 }
@@ -85,14 +85,15 @@ async function refuseIfMoved(
 ): Promise<void> {
   const partitions = due.map(({ ownership }) => toTopicPartition(ownership));
   const stored = await fetchCommitted(context, { groupId, partitions, requireStable: true });
+  const format = (offset: number) => (offset < 0 ? "none" : offset);
   for (const [index, { ownership, progress }] of due.entries()) {
     const offset = Math.max(stored[index]?.offset ?? -1, -1);
     const known = Math.max(ownership.committedOffset, -1);
     if (offset === known || offset === progress.offset) continue;
     const message =
       `Cannot commit after the loop has ended, because the offset of group ${quoted(groupId)} in ` +
-      `${partitionName(ownership)} has moved from ${known} to ${offset} since then. The group ` +
-      "continues there.";
+      `${partitionName(ownership)} has moved from ${format(known)} to ${format(offset)}. ` +
+      "Nothing was committed for this partition.";
     throw new SordiniError("FENCED_MEMBER_EPOCH", message, toTopicPartition(ownership));
   }
 }

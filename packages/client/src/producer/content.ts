@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { type Clock, escapedBytesOf } from "@sordini/base";
 import { jobHeaders, redriveMarkHeader } from "@sordini/model";
 import { serializingKey } from "@sordini/platform/key-scope";
@@ -30,31 +31,27 @@ export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   for (const field in record) if (!isRecordField(field)) checkOtherField(record, field, name);
   const { key = null, value, headers, partition } = record;
   if (partition !== undefined) checkCopiedPartition(record, name);
-  const keyBytes = toBytes(definition?.key, key, { topic: name, side: "key" });
-  const isSentBack = (record as { topic?: unknown }).topic === name && keyBytes !== null;
+  const erased = value === null ? erasedKeyOf(record, name, definition?.key) : undefined;
   return {
-    key: isSentBack ? storedKeyOf(record, keyBytes, definition?.key) : keyBytes,
+    key: erased ?? toBytes(definition?.key, key, { topic: name, side: "key" }),
     value: toBytes(definition?.value, value, { topic: name, side: "value" }),
     headers: headers === undefined ? undefined : withoutInherited(toHeaders(headers, name), record),
   };
 }
 
 /**
- * Returns the bytes with which a consumed record's own topic has its key, unless that key has been
- * changed. Another producer may write a key differently, and a tombstone would then miss it.
+ * Returns the stored bytes of a key that a tombstone `{ ...record, value: null }` erases in the
+ * record's own topic. The serde may write that key differently, and would then erase nothing.
  */
-function storedKeyOf(record: AnyRecord, serialized: Bytes, serde: AnySerde | undefined): Bytes {
+function erasedKeyOf(record: AnyRecord, topic: string, serde?: AnySerde): Bytes | undefined {
   const stored = consumedOriginOf(record)?.key;
-  if (!stored || serde === undefined || serde.preparation !== undefined) return serialized;
-  const expected = Buffer.from(serialized);
+  if (!stored || serde === undefined || serde.preparation !== undefined) return undefined;
+  if ((record as { topic?: unknown }).topic !== topic) return undefined;
   try {
-    const isSame = expected.equals(
-      Buffer.from(serde.serialize(serde.deserialize(stored) as never)),
-    );
-    return isSame ? stored : expected;
+    return isDeepStrictEqual(serde.deserialize(stored), record.key) ? stored : undefined;
   } catch {
     // The record was read with another serde, so its key is meant to be converted.
-    return expected;
+    return undefined;
   }
 }
 

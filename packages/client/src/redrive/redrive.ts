@@ -117,13 +117,13 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
   return tally.summary({ isComplete });
 }
 
-/** A record that has just fit its topic no longer does with the mark of a copy. */
+/** A record that barely fit its topic can exceed the limit once the redrive has added its mark. */
 function explainTooLarge(error: unknown): never {
   if (!(error instanceof NonRetriableError) || !isTooLarge(error.cause)) throw error;
   const { topic } = error.cause as SordiniError;
   const message =
-    `A dead letter's copy, which has one more header than its original, is too large for topic ` +
-    `"${topic}". Raise that topic's max.message.bytes by at least 1000, and redrive again.`;
+    `The copy of a dead letter is too large for topic "${topic}". A copy can be up to 1 kB ` +
+    "larger than its original. Raise that topic's max.message.bytes, and redrive again.";
   throw new SordiniError("POLICY_VIOLATION", message, { topic, cause: error.cause });
 }
 
@@ -202,8 +202,8 @@ function tooWide(letter: ConsumedRecord, mismatch: string): SordiniError {
 function lacksRecord(letter: ConsumedRecord): SordiniError {
   return refusal(
     letter,
-    "was too large to hold its record, and counts as unmatched: that record is gone or may not " +
-      `be read, or --to names another topic than its own. ${skipAdvice}`,
+    "holds only a reference to its record, which must still exist and be readable, and can " +
+      `return only to its original topic. The letter counts as unmatched. ${skipAdvice}`,
   );
 }
 

@@ -133,9 +133,7 @@ function standardPayload(schema: StandardSchema): Serde<unknown> {
   return standardJson(schema, {
     fit: (value) => (isZod(schema) ? declaredPart(schema, value) : value),
     // A key's bytes include its schema id, so the remedy must keep the registered schema.
-    keyAdvice:
-      "remove what changes them from the schema, such as trim(), and if it still refuses them, " +
-      "pass the text of the subject's registered schema to jsonSchema",
+    keyAdvice: "pass the registered schema's text to jsonSchema, which then changes no key",
   });
 }
 

@@ -104,7 +104,7 @@ export function refuseChange(change: Change | null): void {
   );
 }
 
-/** Returns ` at "a.b"`, or nothing for the whole value. */
+/** Formats a path for an error message, such as ` at "a.b"`. The root's path gives no text. */
 export function describeAt(path: Change["path"]): string {
   return path.length === 0 ? "" : ` at ${quoted(path.join("."))}`;
 }

@@ -12,14 +12,14 @@ type Members = Readonly<Record<string | symbol, unknown>>;
 interface Observed {
   readonly unused: readonly string[];
   readonly lookedUp: Set<string | symbol>;
-  /** A field that the proxy adds to the object. */
-  added?: { readonly name: string; readonly value: unknown };
+  /** The fields that the proxy adds to the object. */
+  readonly added: Map<string | symbol, unknown>;
 }
 
 /**
  * Throws SerializationError if `validate` never looks up one of the `unused` fields of `value`, but
- * misses a field whose name differs only in case, `_` or `-`. `validate` returns the schema's
- * output, if it has one, and throws for an invalid value.
+ * misses a field whose name differs only in case, `_` or `-`. `validate` returns the value's
+ * stored form, if it changes anything, and throws for an invalid value.
  */
 export function refuseMisspelled(
   value: unknown,
@@ -29,7 +29,7 @@ export function refuseMisspelled(
   if (unused.length === 0 || !isEncodingStrictly()) return;
   const observed = new Map<object, Observed>();
   for (const { object, names } of unused) {
-    observed.set(object, { unused: names, lookedUp: new Set() });
+    observed.set(object, { unused: names, lookedUp: new Set(), added: new Map() });
   }
   const run = (): unknown => {
     try {
@@ -42,34 +42,34 @@ export function refuseMisspelled(
   run();
   const candidates = unused.flatMap(({ path, object }) => {
     const own = observed.get(object) as Observed;
-    const found = findSimilar(object, own);
-    if (found === undefined) return [];
-    own.added = { name: found.missing, value: (object as Members)[found.name] };
-    return [{ path, ...found }];
+    return findSimilar(object, own).map(({ name, missing }) => {
+      own.added.set(missing, (object as Members)[name]);
+      return { path, name, missing };
+    });
   });
   if (candidates.length === 0) return;
-  // A lookup may come from an option of a union that does not fit. The output then lacks the field
-  // even if it is spelled in the other way.
-  const output = run();
+  // A lookup may come from an option of a union that does not fit. That field is then left out
+  // even if the value has it in the other spelling.
+  const stored = run();
   for (const { path, name, missing } of candidates) {
-    const parent = path.reduce((part: unknown, step) => Object(part)[step], output);
+    const parent = path.reduce((part: unknown, step) => Object(part)[step], stored);
     if (isRecord(parent) && parent[missing] === undefined) continue;
     const field = quoted([...path, name].join("."));
     throw new SerializationError(`the field ${field} must be set as ${missing}`);
   }
 }
 
+/** Pairs each missing field with an unused one of the same spelling, if there is one. */
 function findSimilar(
   object: object,
   { unused, lookedUp }: Observed,
-): { readonly name: string; readonly missing: string } | undefined {
-  for (const missing of lookedUp) {
-    if (typeof missing !== "string" || missing in object) continue;
+): { readonly name: string; readonly missing: string }[] {
+  return [...lookedUp].flatMap((missing) => {
+    if (typeof missing !== "string" || missing in object) return [];
     const spelling = plainSpelling(missing);
     const name = unused.find((each) => plainSpelling(each) === spelling && !lookedUp.has(each));
-    if (name !== undefined) return { name, missing };
-  }
-  return undefined;
+    return name === undefined ? [] : [{ name, missing }];
+  });
 }
 
 function proxyOf(value: unknown, observed: ReadonlyMap<object, Observed>): unknown {
@@ -81,15 +81,15 @@ function proxyOf(value: unknown, observed: ReadonlyMap<object, Observed>): unkno
   const copy = { ...value };
   // A validator that copies the whole object must not count as looking up the unused fields.
   for (const name of own?.unused ?? []) Reflect.deleteProperty(copy, name);
-  if (own?.added) Reflect.set(copy, own.added.name, own.added.value);
+  for (const [name, part] of own?.added ?? []) Reflect.set(copy, name, part);
   return new Proxy(copy, {
     has(_copy, name) {
       own?.lookedUp.add(name);
-      return name in value || name === own?.added?.name;
+      return name in value || own?.added.has(name) === true;
     },
     get(_copy, name) {
       own?.lookedUp.add(name);
-      if (name === own?.added?.name) return own.added.value;
+      if (own?.added.has(name)) return own.added.get(name);
       return proxyOf((value as Members)[name], observed);
     },
   });

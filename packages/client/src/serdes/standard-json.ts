@@ -22,6 +22,7 @@ import {
   hasLargeNumber,
   hasToJson,
   isPlainJson,
+  isRecord,
   jsonTextOf,
   parseExactJson,
   parseJson,
@@ -96,30 +97,30 @@ function write(writer: Writer, value: unknown, attempt = 1): string {
   const { schema, fit } = writer;
   const closed = isEncodingStrictly() ? writer.closed : schema;
   const isKey = isSerializingKey();
-  let input = fit(value);
-  let output = outputOf(validate(closed, input));
+  let given = value;
+  let output = outputOf(validate(closed, fit(given)));
   // Usually the schema has changed nothing, and then it has already read the stored form.
   if (!isKey && hasSameContent(value, output) && isPlainJson(output)) return JSON.stringify(output);
   // A schema reads the properties of an ORM's model, which its `toJSON` may mask or hide.
-  const models = pairsOf(input, output).filter(({ object }) => hasToJson(object));
+  const models = pairsOf(value, output).filter(({ object }) => hasToJson(object));
   if (models.length > 0) {
     models.forEach(refuseHiddenField);
-    input = parseExactJson(stringifyWithBigints(input));
-    output = outputOf(validate(closed, input), "the result of toJSON does not match the schema");
+    refuseChange(findNonJson(output, (part) => typeof part !== "number" || Number.isFinite(part)));
+    given = parseExactJson(stringifyWithBigints(value));
+    output = outputOf(validate(closed, fit(given)), "the result of toJSON does not match");
   }
   const stored = fit(encode(schema, output));
-  const given = models.length > 0 ? input : value;
   const leftOut = findFields(pairsOf(given, stored));
-  refuseMisspelled(given, leftOut, (each) => outputOf(validate(schema, each)));
-  const open = closed === schema ? output : outputOf(validate(schema, input));
+  refuseMisspelled(given, leftOut, (each) => encode(schema, outputOf(validate(schema, each))));
+  const open = closed === schema ? output : outputOf(validate(schema, given));
   if (open !== output) refuseUndeclared({ open, output });
-  const text = stringifyWithBigints(stored);
+  const text = stringifyWithBigints(isKey ? stored : withGivenDigits(stored, given));
   const problem = checkReadBack(schema, text, output);
   if (problem !== null) {
     if (attempt < attemptsMax) return write(writer, value, attempt + 1);
     throw problem;
   }
-  if (isKey && text !== stringifyWithBigints(input)) {
+  if (isKey && text !== stringifyWithBigints(fit(value))) {
     throw changedKey(writer, text, open === output ? text : stringifyWithBigints(open));
   }
   return text;
@@ -133,12 +134,25 @@ function refuseHiddenField({ path, object, counterpart }: Pair): void {
   const hidden = Object.keys(counterpart).find(isHidden);
   if (hidden === undefined) return;
   throw new SerializationError(
-    `the schema takes the field ${quoted([...path, hidden].join("."))}, but its object's toJSON ` +
-      "omits it. Send the result of toJSON(), and add that field if it may be stored.",
+    `the schema reads the field ${quoted([...path, hidden].join("."))}, but its object's toJSON ` +
+      "omits it. Send the result of toJSON(), and add that field only if it may be stored.",
   );
 }
 
-/** Reverses Zod's codecs. Any other output is its own stored form, if it reads back the same. */
+/** Keeps a bigint as the text that was sent, because a reader's JSON.parse would round a number. */
+function withGivenDigits(stored: unknown, given: unknown): unknown {
+  if (typeof stored === "bigint") return given === String(stored) ? given : stored;
+  if (typeof given !== "object" || given === null || isPlainJson(stored)) return stored;
+  const partOf = (part: unknown, step: string | number) =>
+    withGivenDigits(part, Reflect.get(given, step));
+  if (Array.isArray(stored)) return stored.map(partOf);
+  if (!isRecord(stored) || hasToJson(stored)) return stored;
+  return Object.fromEntries(
+    Object.entries(stored).map(([name, part]) => [name, partOf(part, name)]),
+  );
+}
+
+/** Returns the output with Zod's codecs reversed, or unchanged if the schema cannot do that. */
 function encode(schema: Schema, output: unknown): unknown {
   try {
     const result = schema.safeEncode?.(output);
@@ -159,9 +173,9 @@ function refuseUndeclared({ open, output }: { open: unknown; output: unknown }):
   if (first === undefined) return;
   const field = quoted([...first.path, first.names[0]].join("."));
   throw new SerializationError(
-    `the ArkType schema does not declare the field ${field}. To leave such fields out, use ` +
-      'json(Schema.onDeepUndeclaredKey("delete")). To store them, add "[string]": "unknown" to ' +
-      "their object.",
+    `the ArkType schema does not declare the field ${field}. To leave such fields out, pass ` +
+      'Schema.onDeepUndeclaredKey("delete") to the serde. To store them, add "[string]": ' +
+      '"unknown" to their object.',
   );
 }
 
@@ -173,8 +187,8 @@ function oneWayAdvice({ "~standard": { vendor } }: Schema): string {
     "sender's schema, and keep it for the readers";
   if (vendor !== "zod") return `${rule}.`;
   return (
-    `${rule}, as in z.string() for z.string().transform(Number). Or replace every transform ` +
-    "with z.codec() or overwrite(). A Date needs z.coerce.date()."
+    `${rule}. For example, send with z.string(), and read with z.string().transform(Number). Or ` +
+    "replace every transform with z.codec() or overwrite(). A Date needs z.coerce.date()."
   );
 }
 
@@ -206,9 +220,9 @@ function changedKey({ keyAdvice }: Format, text: string, unsorted: string): Seri
   const example = unsorted === text ? "" : `, such as ${bounded(unsorted)}`;
   return new SerializationError(
     `a key's bytes choose its partition, so it must be sent exactly as its schema stores it: ` +
-      `${bounded(text)}. Send it with these fields and values, in this order. If the topic's ` +
-      `existing keys have another form${example}, keep their bytes: ${keyAdvice}, and send that ` +
-      "form.",
+      `${bounded(text)}. First look at the topic's existing keys, because earlier releases ` +
+      `stored a key without normalizing it. If those have another form${example}, send exactly ` +
+      `that form, and ${keyAdvice}. Otherwise send these fields and values, in this order.`,
   );
 }
 

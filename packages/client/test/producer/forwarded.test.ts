@@ -1,6 +1,7 @@
 import { deepStrictEqual } from "node:assert";
 import { inspect } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
+import { type } from "arktype";
 import { z } from "zod";
 import { Client, type ConsumedRecord, json, partitionOfKey } from "../../src/index.ts";
 import { Outbox } from "../../src/run/outbox.ts";
@@ -106,17 +107,26 @@ test("the origin is not in JSON, and keeps equal records equal", async () => {
   expect(inspect(record)).not.toContain("Symbol");
 });
 
-test("a copy for the record's own topic keeps the bytes of an unchanged key", async () => {
+test("a tombstone for a consumed record keeps the bytes of its key", async () => {
   const { client } = await start();
   const stored = '{"id": 1, "tenant": "acme"}';
   await client.producer().send("same", { key: stored, value: "v", partition: own });
-  for (const key of [json(z.object({ tenant: z.string(), id: z.number() })), json<object>()]) {
+  const schemas = [
+    z.object({ tenant: z.string(), id: z.number() }),
+    type({ tenant: "string", id: "number" }),
+  ];
+  for (const key of [...schemas.map((schema) => json(schema)), json<object>()]) {
     const topic = { name: "same", key };
     for await (const record of client.consumer({ from: "earliest" }).subscribe(topic)) {
       const tombstone = await client.encode(topic, { ...record, value: null });
       expect(tombstone).toMatchObject({ key: Buffer.from(stored), partition: own });
-      const other = await client.encode(topic, { ...record, key: { tenant: "acme", id: 2 } });
-      expect(String(other.key)).toBe('{"tenant":"acme","id":2}');
+      for (const [id, value] of [
+        [2, null],
+        [1, "new"],
+      ] as const) {
+        const other = await client.encode(topic, { ...record, key: { tenant: "acme", id }, value });
+        expect(String(other.key)).toBe(`{"tenant":"acme","id":${id}}`);
+      }
       break;
     }
   }

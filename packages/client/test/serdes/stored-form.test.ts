@@ -147,18 +147,19 @@ test("a refused key of ArkType shows the form with its defaults last too", () =>
   );
 });
 
-test("the remedies for a refused key of jsonSchema keep its payload and its schema", () => {
+test("the remedy for a refused key of jsonSchema keeps its payload and its schema", () => {
   const registered = (serde: AnySerde) =>
     (JSON.parse(serde.preparation!.local!.schema()) as { schema: string }).schema;
   const trimming = jsonSchema(z.object({ tenant: z.string().trim(), id: z.number() }));
   const strict = jsonSchema(z.strictObject({ tenant: z.string(), id: z.number() }));
-  const key = { id: 1, tenant: " acme" };
-  for (const [refusing, remedy, bytes] of [
-    [trimming, jsonSchema(z.object({ tenant: z.string(), id: z.number() })), ["tenant", "id"]],
-    [strict, jsonSchema(registered(strict)), ["id", "tenant"]],
+  const key = { tenant: " acme", id: 1 };
+  for (const [refusing, each] of [
+    [trimming, key],
+    [strict, { id: 1, tenant: "acme" }],
   ] as const) {
-    expect(() => storedKey(refusing, key)).toThrow("such as trim()");
-    expect(storedKey(remedy, key)).toBe(JSON.stringify(key, [...bytes]));
+    expect(() => storedKey(refusing, each)).toThrow("the registered schema's text");
+    const remedy = jsonSchema(registered(refusing));
+    expect(storedKey(remedy, each)).toBe(JSON.stringify(each));
     expect(registered(remedy)).toBe(registered(refusing));
   }
 });
@@ -172,6 +173,21 @@ test("a mask that the schema cannot read back is refused with advice that keeps 
 
 test("an instance without fields is stored where the schema takes anything", () => {
   expect(stored(json(z.object({ meta: z.any() })), { meta: new Box(1) })).toBe('{"meta":{}}');
+});
+
+test("an id that is sent as text stays text, so that other readers do not round it", () => {
+  const id = "1234567890123456789";
+  const serde = json(z.object({ id: z.coerce.bigint(), others: z.array(z.coerce.bigint()) }));
+  const bytes = stored(serde, { id, others: [id, BigInt(id)] });
+  expect(bytes).toBe(`{"id":"${id}","others":["${id}",${id}]}`);
+  expect(read(serde, bytes)).toEqual({ id: BigInt(id), others: [BigInt(id), BigInt(id)] });
+  expect(() => storedKey(serde, { id, others: [] })).toThrow("as its schema stores it");
+});
+
+test("a model's infinite number is refused instead of becoming null", () => {
+  const model = { n: Infinity, toJSON: () => ({ n: Infinity }) };
+  const serde = json(v.object({ n: v.nullable(v.number()) }));
+  expect(() => stored(serde, model)).toThrow('Infinity at "n" is not a JSON value');
 });
 
 test("a codec is stored through its encoder, even if it could read its own output", () => {

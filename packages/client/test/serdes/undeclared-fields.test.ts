@@ -294,6 +294,14 @@ test.each<[StandardSchema]>([
   expect(stored(json(schema), [new Model()])).toBe('[{"card":"4242"}]');
 });
 
+test("jsonSchema obeys a model's toJSON too, but does not let it change a key", () => {
+  const serde = jsonSchema(z.object({ id: z.string(), hash: z.string().optional() }));
+  const masking = { id: "4242", toJSON: () => ({ id: "**42" }) };
+  expect(stored(serde, masking)).toBe('{"id":"**42"}');
+  expect(() => stored(serde, { ...masking, hash: "secret" })).toThrow("toJSON omits it");
+  expect(() => storedKey(serde, masking)).toThrow("as its schema stores it");
+});
+
 test.each<[StandardSchema]>([
   [User.partial()],
   [z.object({ id: z.string().default("generated") })],
@@ -401,6 +409,18 @@ test("a field is not misspelled because an option that does not fit has its spel
   const serde = json(z.array(first.or(second)));
   expect(stored(serde, [{ id: "1", is: 2, discount_cents: 5 }])).toBe('[{"id":"1","is":2}]');
   expect(() => stored(serde, [{ id: "1", is: 1, discount_cents: 5 }])).toThrow("must be set as");
+});
+
+test("a misspelled field is found beside another option's, and behind a codec", () => {
+  const other = z.object({ is: z.literal(1), userId: z.string() });
+  const renaming = z.codec(Order.partial(), z.object({ cents: z.number().optional() }), {
+    decode: ({ discountCents }) => ({ cents: discountCents }),
+    encode: ({ cents }) => ({ discountCents: cents }),
+  });
+  const value = { id: "1", is: 2, user_id: "1", discount_cents: 5 };
+  for (const schema of [other.or(Order.extend({ is: z.literal(2) })), renaming]) {
+    expect(() => stored(json(schema), value)).toThrow("must be set as discountCents");
+  }
 });
 
 test("a spelling that another part of the schema declares is not refused", () => {

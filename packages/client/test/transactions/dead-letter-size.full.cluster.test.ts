@@ -111,7 +111,7 @@ describe.each(["plain", "transactional", "queue"] as const)("a %s writer", (writ
 
       await admin.createTopics([{ name: `${name}-other` }]);
       const elsewhere = redrive(client, { topic: deadLetter, to: `${name}-other` });
-      await expect(elsewhere).rejects.toThrow("names another topic than its own");
+      await expect(elsewhere).rejects.toThrow("can return only to its original topic");
       const groups = [{ group, topic: name, count: 2 }];
       const summary = await redrive(client, source);
       expect(summary).toMatchObject({ groups, skipped: 0 });

@@ -81,8 +81,7 @@ export function serializeWith(serde: AnySerde | undefined, value: unknown): Byte
 
 /** Serializes a key or value that is already stored, and so must not be refused for its fields. */
 export function serializeStored(serde: AnySerde, value: unknown): Bytes {
-  if (value === undefined) throw undefinedError();
-  return checkedBytes(serde.serializeStored?.(value) ?? serializeWith(serde, value));
+  return serde.serializeStored?.(value) ?? serializeWith(serde, value);
 }
 
 /** Serializes a key that the application has made. `json(schema)` requires its stored form. */

@@ -19,6 +19,7 @@ import {
 import { appendCover, splitCover, withCover } from "../operators/covers.ts";
 import { asBytes, HeaderList, receivedHeaders } from "../operators/headers.ts";
 import { keyCodecOf, losslessText } from "../operators/keys.ts";
+import { isPlainObject } from "../operators/property-order.ts";
 import { refusedPrefix, withoutSortKey } from "../task/time/format.ts";
 import { labelOf, type Outlet, valueCodecAfter } from "./graph.ts";
 import { KeySource } from "./key-sources.ts";
@@ -81,10 +82,12 @@ function isEncodingOf(serde: AnySerde, key: unknown, keyBytes: Bytes): boolean {
   try {
     const reread = payloadOf(serde).deserialize(bufferOf(keyBytes));
     if (!haveSameBytes(serializeStored(serde, reread), own)) return false;
-    // The sink's JSON schema may mask or leave out a field that the source's serde has kept.
-    if (payloadOf(serde).serializeStored === undefined) return true;
-    const contentOf = (bytes: Bytes): unknown => json().deserialize(bufferOf(bytes));
-    return isDeepStrictEqual(reread, key) || isDeepStrictEqual(contentOf(own), contentOf(keyBytes));
+    const hasJsonSchema = payloadOf(serde).serializeStored !== undefined;
+    if (!hasJsonSchema || isDeepStrictEqual(reread, key)) return true;
+    // The sink's schema has changed the key. It may add a default or revive a Date, but must not
+    // mask or leave out a field that the bytes would keep.
+    const [stored, kept] = [own, keyBytes].map((bytes) => json().deserialize(bufferOf(bytes)));
+    return isDeepStrictEqual(stored, isPlainObject(kept) ? { ...Object(stored), ...kept } : kept);
   } catch {
     // The sink's serde cannot read the source's format, so the key is converted.
     return false;

@@ -83,8 +83,9 @@ test("a stored key of ArkType keeps its fields and their order in a join and a q
 });
 
 test("a sink refuses a key with a field that only its own schema leaves out", async () => {
+  const withDefault = v.object({ ...User.entries, tenant: v.optional(v.string(), "main") });
   const app = topology("app", ({ stream }) => {
-    stream({ name: "in", key: json<typeof row>() }).to({ name: "out", key: json(User) });
+    stream({ name: "in", key: json<typeof row>() }).to({ name: "out", key: json(withDefault) });
   });
   const driver = testDriver(app);
   await driver.send("in", { key: '{ "id": "1" }', value: "v" });

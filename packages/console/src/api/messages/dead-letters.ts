@@ -69,7 +69,10 @@ export async function copyToResend(admin: Admin, parsed: ParsedLetter, target: R
   }
   if (allGroups === true) return original;
   const { record, mismatch } = await copies.make(letter, destination);
-  const problem = partition === destination.partition ? mismatch : "is from another partition";
+  const problem =
+    partition === destination.partition
+      ? mismatch
+      : "would go to another partition than its original";
   if (problem === null) return record;
   throw new EndpointError(
     `This dead letter ${problem}, so its copy would reach every group. To allow that, choose ` +
