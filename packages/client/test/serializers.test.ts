@@ -31,7 +31,7 @@ describe("serdes", () => {
 
   test("a schema checks both ways, and transforms what is read", () => {
     const serde = json(lengthOf);
-    expect(serde.serialize("four")).toBe('"four"');
+    expect(() => serde.serialize("four")).toThrow("could not be read back");
     expect(serde.deserialize(utf8Encode('"four"'))).toBe(4);
     expect(() => serde.serialize(4 as unknown as string)).toThrow(
       "does not match its schema: a.0: not text; at all",
@@ -43,7 +43,7 @@ describe("serdes", () => {
     const validate = (value: unknown) =>
       value instanceof Date ? { value } : { issues: [{ message: "no date" }] };
     const date: StandardSchema = { "~standard": { version: 1, vendor: "test", validate } };
-    expect(() => json(date).serialize(new Date(0))).toThrow("after a JSON round trip: no date");
+    expect(() => json(date).serialize(new Date(0))).toThrow("because it is invalid: no date");
   });
 
   test("a schema that validates asynchronously is rejected", () => {
