@@ -93,15 +93,19 @@ function isInstance(object: object): boolean {
 export function pairsOf(value: unknown, other: unknown): Pair[] {
   const pairs: Pair[] = [];
   const visit = (object: unknown, counterpart: unknown, path: Pair["path"]): void => {
-    const isArray = Array.isArray(object) && Array.isArray(counterpart);
-    if (!isArray && !(isRecord(object) && isRecord(counterpart))) return;
     checkDepth(path.length);
-    const pair = { path, object: object as Members, counterpart: counterpart as Members };
-    if (!isArray) pairs.push(pair);
-    if (hasToJson(counterpart)) return;
-    for (const step of isArray ? counterpart.keys() : Object.keys(pair.counterpart)) {
-      const inner = pair.counterpart[step];
-      if (typeof inner === "object") visit(pair.object[step], inner, [...path, step]);
+    if (Array.isArray(object) && Array.isArray(counterpart)) {
+      for (let index = 0; index < counterpart.length; index++) {
+        if (typeof counterpart[index] !== "object") continue;
+        visit(object[index], counterpart[index], [...path, index]);
+      }
+    } else if (isRecord(object) && isRecord(counterpart)) {
+      pairs.push({ path, object, counterpart });
+      if (hasToJson(counterpart)) return;
+      for (const name in counterpart) {
+        if (typeof counterpart[name] !== "object") continue;
+        visit(object[name], counterpart[name], [...path, name]);
+      }
     }
   };
   visit(value, other, []);

@@ -102,7 +102,8 @@ function write(writer: Writer, value: unknown, attempt = 1): string {
   // Usually the schema has changed nothing, and then it has already read the stored form.
   if (!isKey && hasSameContent(value, output) && isPlainJson(output)) return JSON.stringify(output);
   // A schema reads the properties of an ORM's model, which its `toJSON` may mask or hide.
-  const models = pairsOf(value, output).filter(({ object }) => hasToJson(object));
+  const pairs = isPlainJson(value) ? [] : pairsOf(value, output);
+  const models = pairs.filter(({ object }) => hasToJson(object));
   if (models.length > 0) {
     models.forEach(refuseHiddenField);
     refuseChange(findNonJson(output, (part) => typeof part !== "number" || Number.isFinite(part)));
@@ -114,7 +115,9 @@ function write(writer: Writer, value: unknown, attempt = 1): string {
   refuseMisspelled(given, leftOut, (each) => encode(schema, outputOf(validate(schema, each))));
   const open = closed === schema ? output : outputOf(validate(schema, given));
   if (open !== output) refuseUndeclared({ open, output });
-  const text = stringifyWithBigints(isKey ? stored : withGivenDigits(stored, given));
+  const text = isPlainJson(stored)
+    ? JSON.stringify(stored)
+    : stringifyWithBigints(isKey ? stored : withGivenDigits(stored, given));
   const problem = checkReadBack(schema, text, output);
   if (problem !== null) {
     if (attempt < attemptsMax) return write(writer, value, attempt + 1);
