@@ -43,7 +43,7 @@ export function letterInForm(whole: LetterContent, form: LetterForm, id: string)
   return { key: id, value: "", headers: [...headers.flatMap(keptInReference), ...added] };
 }
 
-/** Returns whether `letterInForm` has left out the letter's record. */
+/** Returns whether a dead letter holds only a reference instead of its record's key and value. */
 export function isReference({ headers }: LetterContent): boolean {
   return headers.some(([name]) => name === `${deadLetterPrefix}omitted`);
 }

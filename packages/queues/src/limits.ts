@@ -18,7 +18,7 @@ export const workerIdPattern = /^[\w.:+/=-]{1,64}$/;
 export const shareSessionsPerConnectionMax = 100;
 /** The pages in one write of a share window. A page has at most 128 kB. */
 export const sharePagesPerWriteMax = 64;
-/** A dead letter only refers to a record whose headers exceed one of these limits. */
+/** If a record's headers exceed one of these limits, its dead letter holds only a reference. */
 export const deadLetterHeadersMax = { count: 10_000, bytes: 1024 * 1024 } as const;
 /** The longest delay before a change that no request waits for is stored. */
 export const shareWriteDelayMs = 250;

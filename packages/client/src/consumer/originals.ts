@@ -13,7 +13,7 @@ import { decompressBatch } from "./decompress-batch.ts";
 
 type Content = Pick<RecordView, "key" | "value">;
 
-/** Where an original is expected. */
+/** The partition and offset that a dead letter or a redriven copy names as its original. */
 export interface OriginalPosition extends BatchPosition {
   /** Changes if the partition may have other records at the same offsets than before. */
   readonly logVersion?: string;

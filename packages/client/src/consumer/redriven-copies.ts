@@ -30,7 +30,7 @@ export interface MarkedCopy {
   readonly originalOffset: number;
 }
 
-/** The partition of some copies, and the leader epoch in which they were appended. */
+/** The partition that holds a batch of redriven copies, and that batch's leader epoch. */
 interface CopiesSource extends TopicPartition {
   readonly topicId: string | undefined;
   readonly leaderEpoch: number;

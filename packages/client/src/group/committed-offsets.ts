@@ -55,7 +55,7 @@ export interface MemberCommit extends Pick<Commit, "offsets">, DeletionContext {
   readonly log: ClientLogger | undefined;
 }
 
-/** Without a connection, the versions are unknown, so a commit is guarded as for the oldest. */
+/** Without `connection`, `sendCommit` assumes an OffsetCommit version that has no topic ids. */
 export type CommitChannel = Pick<CoordinatorChannel, "send"> &
   Partial<Pick<CoordinatorChannel, "connection">>;
 

@@ -1,4 +1,4 @@
-// Compares a value with what a schema or a reader has made of it.
+// Compares a value with its schema's output, or with the value that a reader gets.
 import { isDeepStrictEqual } from "node:util";
 import { jsonDepthMax } from "@sordini/schemas/format";
 import { stringifyWithBigints } from "./json-bigints.ts";

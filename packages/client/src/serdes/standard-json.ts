@@ -49,7 +49,7 @@ interface Format {
 
 interface Writer extends Format {
   readonly schema: Schema;
-  /** The same schema, except that ArkType's also deletes undeclared fields, as the others do. */
+  /** For ArkType, a variant of `schema` that deletes undeclared fields. Otherwise `schema`. */
   readonly closed: StandardSchema;
 }
 
@@ -99,9 +99,9 @@ function write(writer: Writer, value: unknown, attempt = 1): string {
   const isKey = isSerializingKey();
   let given = value;
   let output = outputOf(validate(closed, fit(given)));
-  // Usually the schema has changed nothing, and then it has already read the stored form.
+  // A value that the schema leaves unchanged reads back the same, so it needs no second check.
   if (!isKey && hasSameContent(value, output) && isPlainJson(output)) return JSON.stringify(output);
-  // A schema reads the properties of an ORM's model, which its `toJSON` may mask or hide.
+  // The `toJSON` of an ORM's model may mask a field, so the schema must run on its result.
   const pairs = isPlainJson(value) ? [] : pairsOf(value, output);
   const models = pairs.filter(({ object }) => hasToJson(object));
   if (models.length > 0) {

@@ -61,7 +61,7 @@ export function splitCover(stored: string): readonly [text: string, cover: Span 
   return [stored.slice(0, start), JSON.parse(stored.slice(start + coverLine.length)) as Span];
 }
 
-/** A session includes its end, which is also the time of its results. */
+/** Returns the window of a result. A session's span also includes its end, the result's time. */
 function windowOf(meta: Meta | WindowMeta): Span | undefined {
   if (!("endMs" in meta)) return undefined;
   return spanAround(meta.timeMs, { fromMs: meta.startMs, untilMs: meta.endMs });

@@ -78,7 +78,7 @@ export function keyCodecOf(serde: AnySerde): KeyCodec {
   };
 }
 
-/** Wraps a key that does not come from a record. */
+/** Returns a `Keyed` for a key whose serialized bytes are not known. */
 export function keyedBy(key: unknown): Keyed {
   return { key, keyBytes: null };
 }

@@ -77,7 +77,7 @@ function keyGroupOf(sources: readonly SourceNode[]): KeyGroup {
         "whereas keyBy uses murmur2. Call keyBy on each of them.",
     );
   }
-  // Nothing checks the declaration, so it must not cover a topic for which it was not made.
+  // `partitioner: "custom"` turns the check off, so each topic of a join must set it itself.
   const undeclared = sources.find((source) => source.partitioner === undefined);
   if (partitioner === "custom" && undeclared !== undefined) {
     throw invalidTopology(
