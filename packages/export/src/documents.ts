@@ -5,7 +5,7 @@ const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 /** Says which export a destination belongs to. It is written once, before any claim. */
 export const manifestSchema = v.object({
-  version: v.literal(1),
+  version: v.picklist([1, 2]),
   /** Tells this destination from one with the same path on another machine or endpoint. */
   id: v.string(),
   clusterId: v.string(),

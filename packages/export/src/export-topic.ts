@@ -55,7 +55,7 @@ export async function exportTopic(given: ExportOptions): Promise<void> {
   const identity = hash("sha256", manifest.id + destination.paths.files).slice(0, 12);
   const group = `${given.groupPrefix}${topic.slice(0, 200)}-${identity}`;
   given.onStart?.(group);
-  const fileFormat = await loadFormat(format, options);
+  const fileFormat = await loadFormat(format, { ...options, version: manifest.version });
   const committed = exitsAtEnd ? await abortable(findCommittedEnds(options), signal) : null;
   const ends = committed && new Map(committed.map(({ partition, end }) => [partition, end]));
   await using exporter = new Exporter({ ...options, group, manifest, fileFormat, ends });

@@ -38,7 +38,7 @@ export async function openManifest(admin: Admin, target: Target): Promise<Manife
     for (const { partition, offset } of await admin.listOffsets([topic], "earliest")) {
       starts[partition] = offset ?? 0;
     }
-    const created: Manifest = { version: 1, id: randomUUID(), clusterId, topicId, format, starts };
+    const created: Manifest = { version: 2, id: randomUUID(), clusterId, topicId, format, starts };
     await destination.create(manifestName, JSON.stringify(created));
     return openManifest(admin, target);
   }

@@ -11,6 +11,8 @@ import { RecordCodecs } from "@sordini/schemas/record-codecs";
 export interface FormatOptions {
   readonly client: Pick<ClientApi, "schemaRegistry">;
   readonly topic: string;
+  /** The destination's version. Version 1 has the columns of 1.0.0-rc.5. */
+  readonly version: 1 | 2;
   readonly signal: AbortSignal;
   /** Reports records that are exported undecoded. The message may contain a record's text. */
   readonly warn: (message: string) => void;

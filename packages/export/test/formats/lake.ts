@@ -46,7 +46,7 @@ export async function startLake() {
       options: Partial<FormatOptions> & { format?: "jsonl" } = {},
     ): Promise<number[]> {
       const { signal } = new AbortController();
-      const defaults = { client, topic, signal, warn: () => undefined };
+      const defaults = { version: 2 as const, client, topic, signal, warn: () => undefined };
       const format = await loadFormat(options.format ?? "parquet", { ...defaults, ...options });
       mkdirSync(path.join(directory, topic), { recursive: true });
       const counts: number[] = [];
