@@ -22,3 +22,4 @@ export { onlyJob, parseJobHandle } from "./cluster/job-names.ts";
 export { deadJobOf } from "./redrive/dead-jobs.ts";
 export { unlessDenied } from "./errors.ts";
 export { checkSeesAllGroups, isTopicHidden } from "./admin/visibility.ts";
+export { compareWithLog, fingerprintOf } from "./consumer/fingerprints.ts";
