@@ -32,8 +32,17 @@ export function parseJson(text: string, label: string): Json {
   return new JsonParser(text, label).parse();
 }
 
+const flatString = String.raw`"[ !#-[\]-\uffff]*"`;
+const flatNumber = String.raw`-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?`;
+const flatMember = `${flatString}:(?:${flatString}|${flatNumber}|true|false|null)`;
+/** Most records are flat objects without escapes or spaces. Matching one allocates nothing. */
+const flatObject = new RegExp(String.raw`^\{${flatMember}(?:,${flatMember})*\}$`);
+/** The pattern's stack grows with the number of members. */
+const flatLengthMax = 10_000;
+
 /** Returns whether text is JSON of any depth. It is much faster than `parseJson`. */
 export function isJson(text: string): boolean {
+  if (text.length <= flatLengthMax && flatObject.test(text)) return true;
   // An exception is slow, so most other text is recognized by its first character.
   if (!/^\s*(?:[[{"\d-]|true|false|null)/.test(text)) return false;
   try {

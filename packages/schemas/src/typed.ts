@@ -10,13 +10,21 @@ export type Shape = Layout & {
   readonly isNullable?: boolean;
   /** What `fromJson` accepts, if the kind does not imply it. */
   readonly fieldKinds?: readonly FieldKind[];
+  /** The earlier names of the field that has this shape, in Avro. */
+  readonly aliases?: readonly string[];
+  /** The number that identifies the field in Protobuf, whatever its name is. */
+  readonly number?: number;
+  /** Returns what a consumer gets for the field if the writer's schema lacks it. */
+  readonly readDefault?: (notes: ReadNotes) => unknown;
 };
+
+export type Fields = readonly (readonly [string, Shape])[];
 
 type Layout =
   | { readonly kind: ScalarKind }
   | { readonly kind: "decimal"; readonly precision: 18 | 38; readonly scale: number }
   | { readonly kind: "list" | "map"; readonly item: Shape }
-  | { readonly kind: "record"; readonly fields: readonly (readonly [string, Shape])[] };
+  | { readonly kind: "record"; readonly fields: Fields; readonly name?: string };
 
 /** A symbol is text that cannot be empty, such as an enum's. "json" is an object or an array. */
 export type FieldKind =
@@ -95,6 +103,8 @@ export interface Typed<Input> {
 /** What `extraBytes` counts for each item of a list or map. */
 export const itemBytes = 64;
 
+export const finerThanMicros = "a timestamp is finer than a microsecond";
+
 const depthMax = 16;
 const fieldsMax = 2_000;
 
@@ -126,6 +136,13 @@ export function fitLong(value: bigint, notes: ReadNotes): bigint | null {
   return BigInt.asIntN(64, value) === value
     ? value
     : noteProblem(notes, "a number is out of range");
+}
+
+/** Cuts nanoseconds to microseconds, and notes it if that loses digits. */
+export function cutToMicros(nanos: bigint, notes: ReadNotes): bigint {
+  const rest = ((nanos % 1000n) + 1000n) % 1000n;
+  if (rest !== 0n) noteProblem(notes, finerThanMicros);
+  return (nanos - rest) / 1000n;
 }
 
 /**

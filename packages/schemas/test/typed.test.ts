@@ -1,6 +1,8 @@
 import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
 import { avroFormat } from "../src/avro/index.ts";
+import { isJson } from "../src/exact-json.ts";
+import { widenFloat } from "../src/floats.ts";
 import { type SchemaCodec, SchemaError } from "../src/format.ts";
 import { jsonFormat } from "../src/json/index.ts";
 import { protobufFormat } from "../src/protobuf/index.ts";
@@ -110,3 +112,42 @@ test.for(Object.entries({ avro, protobuf, json }))(
     expect(errors.filter((error) => !(error instanceof SchemaError))).toEqual([]);
   },
 );
+
+test.for([
+  ["1970-01-01T00:00:01.123456789Z", 1_123_456n, false],
+  ["1970-01-01T01:00:01.1234560+01:00", 1_123_456n, true],
+  ["1969-12-31t23:59:59.9999999999999z", -1n, false],
+  ["1970-01-01 01:31+0130", 60_000_000n, true],
+  ["1969-12-31T23:00:00,5-01", 500_000n, true],
+  ["1969-12-31T23:59:60.5Z", -1n, false],
+  ["1970-01-01T00:00:00", null, false],
+  ["1970-02-30T00:00:00Z", null, false],
+  ["1970-01-01T00:00:00+25:00", null, false],
+] as const)("the date-time %s is read down to the microsecond", ([text, micros, isExact]) => {
+  const typed = jsonFormat.codec(resolved("JSON", { type: "string", format: "date-time" })).typed();
+  const notes = { problem: null, extraBytes: 0 };
+  expect(typed.read(Buffer.from(`"${text}"`), notes).value).toBe(micros);
+  expect(notes.problem === null).toBe(isExact);
+});
+
+test("a float widens to the shortest decimal that identifies it", async () => {
+  const shortest = (float: number) =>
+    Array.from({ length: 9 }, (_, index) => Number(float.toPrecision(index + 1))).find(
+      (decimal) => Math.fround(decimal) === float,
+    );
+  const prices = fc.integer().map((cents) => Math.fround(cents / 100));
+  const any = fc.float({ noNaN: true }).filter((float) => float !== 0);
+  const floats = await fc.sample(fc.oneof(prices, any), { numRuns: 2_000 * inject("runsFactor") });
+  expect(floats.map(widenFloat)).toEqual(floats.map(shortest));
+  expect([-0, NaN, Math.fround(19.99)].map(widenFloat)).toEqual([-0, NaN, 19.99]);
+  const schema = 'syntax = "proto3"; message Price { float price = 1; }';
+  const price = protobufFormat.codec({ schemaType: "PROTOBUF", dependencies: [], schema });
+  const notes = { problem: null, extraBytes: 0 };
+  expect(price.typed().read(price.fromJson('{"price":19.99}'), notes).value).toEqual([19.99]);
+});
+
+test("text that is nearly a flat object is not JSON", () => {
+  const texts = ['{"a":01}', '{"a":1,}', '{"a":"\n"}', '{"a":"\\"}', '{"a":1}x', '{"a":1.}'];
+  expect(texts.filter(isJson)).toEqual([]);
+  expect(isJson('{"a":-1.5e3,"ü":"]","c":null}')).toBe(true);
+});

@@ -1,6 +1,8 @@
 // Names the columns of a topic. A name keeps its type for ever, since a reader that finds two types
 // under one name casts one to the other, and may round. See docs/files/columns.md.
 import type { Shape } from "@sordini/schemas/typed";
+import { columnNameOf } from "./column-names.ts";
+import { portableShapeOf } from "./conversions.ts";
 
 /** The type of a column. It has the fields of all the records that were bound to it. */
 export interface ColumnType {
@@ -17,21 +19,10 @@ export interface Column extends ColumnType {
   readonly sequence: number;
 }
 
-/** Stores the values of one shape in columns. */
-export interface Binding {
-  /** The highest sequence number of those columns. */
-  readonly sequence: number;
-  readonly convert: (value: unknown) => unknown;
-}
-
-export interface BoundField extends Binding {
-  readonly column: Column;
-}
-
-type Fields = Extract<Shape, { kind: "record" }>["fields"];
-
 /** What all groups of a topic share. */
 export interface TopicColumns {
+  /** The destination's version. */
+  readonly version: 1 | 2;
   /** The sequence number of the latest column. */
   sequence: number;
   /** Called when a field's name is taken, and its column gets a suffix. */
@@ -45,19 +36,25 @@ export class ColumnGroup {
   readonly #byField = new Map<string, Column>();
   /** DuckDB and Spark ignore the case of names. */
   readonly #lowerCaseNames = new Set<string>();
+  readonly #isNested: boolean;
 
-  constructor(topic: TopicColumns) {
+  constructor(topic: TopicColumns, { isNested = false } = {}) {
     this.topic = topic;
+    this.#isNested = isNested;
   }
 
-  /** Finds or adds the column of a field. A new one is called `name`, or else gets a suffix. */
-  bind(field: string, shape: Shape, name = field): BoundField {
-    const typeName = typeNameOf(shape);
-    const key = `${typeName} ${field}`;
-    const column = this.#byField.get(key) ?? this.#add(this.#freeName(name, typeName), shape);
-    this.#byField.set(key, column);
-    const { sequence, convert } = bindType(column, shape);
-    return { column, sequence: Math.max(sequence, column.sequence), convert };
+  /** Finds or adds the column of a user's field. A new one gets a suffix if its name is taken. */
+  columnOf(field: string, given: Shape): Column {
+    const { version } = this.topic;
+    const shape = version === 1 ? given : portableShapeOf(given);
+    return this.#byField.getOrInsertComputed(`field ${typeNameOf(shape)} ${field}`, () =>
+      this.#add(columnNameOf(field, { version, isNested: this.#isNested }), shape),
+    );
+  }
+
+  /** Finds or adds one of the export's own columns. */
+  ownColumn(key: string, shape: Shape, name = key): Column {
+    return this.#byField.getOrInsertComputed(`own ${key}`, () => this.#add(name, shape));
   }
 
   #freeName(wanted: string, typeName: string): string {
@@ -69,7 +66,8 @@ export class ColumnGroup {
     return name;
   }
 
-  #add(name: string, shape: Shape): Column {
+  #add(wanted: string, shape: Shape): Column {
+    const name = this.#freeName(wanted, typeNameOf(shape));
     const sequence = ++this.topic.sequence;
     const column = { name, index: this.columns.length, sequence, ...this.#typeOf(shape) };
     this.columns.push(column);
@@ -78,10 +76,11 @@ export class ColumnGroup {
   }
 
   #typeOf(shape: Shape): ColumnType {
+    const isStruct = shape.kind === "record";
     return {
       shape,
       item: "item" in shape ? this.#typeOf(shape.item) : null,
-      fields: shape.kind === "record" ? new ColumnGroup(this.topic) : null,
+      fields: isStruct ? new ColumnGroup(this.topic, { isNested: true }) : null,
     };
   }
 }
@@ -90,35 +89,4 @@ export class ColumnGroup {
 function typeNameOf(shape: Shape): string {
   if (shape.kind === "decimal") return `decimal_${shape.precision}_${shape.scale}`;
   return "item" in shape ? `${shape.kind}_${typeNameOf(shape.item)}` : shape.kind;
-}
-
-const unchanged: Binding = { sequence: 0, convert: (value) => value };
-
-function bindType(type: ColumnType, shape: Shape): Binding {
-  if (shape.kind === "record") return bindStruct(type.fields as ColumnGroup, shape.fields);
-  if (!("item" in shape)) return unchanged;
-  const item = bindType(type.item as ColumnType, shape.item);
-  if (item === unchanged) return unchanged;
-  const convertEntry = (entry: unknown) => {
-    const { key, value } = entry as { key: string; value: unknown };
-    return { key, value: item.convert(value) };
-  };
-  const convert = shape.kind === "list" ? item.convert : convertEntry;
-  return { sequence: item.sequence, convert: (items) => (items as unknown[] | null)?.map(convert) };
-}
-
-function bindStruct(group: ColumnGroup, fields: Fields): Binding {
-  const bound = fields.map(([name, shape]) => group.bind(name, shape));
-  return {
-    sequence: Math.max(...bound.map(({ sequence }) => sequence)),
-    convert(values) {
-      if (values === null) return null;
-      // A field may be called "constructor" or "__proto__".
-      const struct = Object.create(null) as Record<string, unknown>;
-      for (const [index, { column, convert }] of bound.entries()) {
-        struct[column.name] = convert((values as unknown[])[index]);
-      }
-      return struct;
-    },
-  };
 }

@@ -20,6 +20,17 @@ const scalars: Readonly<Record<ScalarKind, Leaf>> = {
   local_timestamp_ns: timestamp("NANOS", false),
 };
 
+/** Returns how a column stores its values, or undefined if it is nested. */
+export function physicalTypeOf({ shape }: ColumnType): SchemaElement["type"] {
+  if (shape.kind === "decimal") return shape.precision === 18 ? "INT64" : "FIXED_LEN_BYTE_ARRAY";
+  return "item" in shape || shape.kind === "record" ? undefined : scalars[shape.kind].type;
+}
+
+/** Polars reads a column of the type JSON as bytes, so this makes it text. */
+export function withJsonAsText(element: SchemaElement): SchemaElement {
+  return element.converted_type === "JSON" ? { ...element, ...scalars.string } : element;
+}
+
 /** Returns Parquet's schema for these columns, which lists a tree from the top down. */
 export function parquetSchemaOf(columns: readonly Column[]): SchemaElement[] {
   const elements = columns.flatMap((column) => elementsOf(column.name, column));

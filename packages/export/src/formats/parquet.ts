@@ -1,42 +1,66 @@
 // This file relies on internals of hyparquet-writer: the fields of ByteWriter, and a writer's
 // `schema` and `row_groups`. Its version must stay pinned, and each upgrade needs these checked.
-import { zstdCompressSync } from "node:zlib";
+import { constants, zstdCompressSync } from "node:zlib";
 import type { ConsumedRecord } from "@sordini/client";
 import { ByteWriter, type ColumnSource, ParquetWriter, type SchemaElement } from "hyparquet-writer";
 import type { FileEncoder, FileFormat } from "../format.ts";
-import type { Column, ColumnType } from "./columns.ts";
-import { parquetSchemaOf } from "./parquet-schema.ts";
+import type { Column, ColumnGroup, ColumnType } from "./columns.ts";
+import { parquetSchemaOf, withJsonAsText } from "./parquet-schema.ts";
 import { PendingColumn } from "./pending-column.ts";
-import { RowMaker } from "./rows.ts";
+import { type Row, RowMaker } from "./rows.ts";
 import type { FormatOptions } from "./topic-codecs.ts";
 
 /** A row group is written when its rows take about this much memory. */
 const rowGroupBytes = 8 << 20;
+/**
+ * The footer describes each column of each row group, in about 100 bytes. Trino refuses a footer of
+ * 15 MB, and until the file ends, the descriptions take ten times as much memory.
+ */
+const chunksMax = 20_000;
+/** Compressing a smaller chunk saves nothing, but would be most of the work for a small file. */
+const compressedBytesMin = 128;
+const zstdOptions = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
 /** Longer strings are not used as the bounds of a row group. */
 const boundLengthMax = 1_000;
 
 /** Parquet with typed columns and zstd. `docs/files/columns.md` describes the rows. */
 export function parquetFormat(options: FormatOptions): FileFormat {
   const maker = new RowMaker(options);
+  let layout: Layout | null = null;
+  const currentLayout = (): Layout => {
+    if (layout?.sequence !== maker.root.topic.sequence) layout = layoutOf(maker.root);
+    return layout;
+  };
   return {
     extension: ".parquet",
     async open() {
       maker.codecs.forgetFailures();
-      return new ParquetEncoder(maker);
+      return new ParquetEncoder(maker, currentLayout);
     },
   };
 }
 
-/** The first row group fixes a file's columns. */
-interface StartedFile {
-  readonly writer: ParquetWriter;
-  readonly columns: readonly Column[];
-  readonly schema: SchemaElement[];
+/** The columns of the topic up to a sequence number. */
+interface Layout {
   readonly sequence: number;
+  readonly columns: readonly (ColumnOptions & { readonly index: number })[];
+  /** The schema in the footer, and the one with which the library writes the values. */
+  readonly schema: SchemaElement[];
+  readonly plainSchema: SchemaElement[];
+  /** The number of column chunks in each row group. */
+  readonly leafCount: number;
+}
+
+type ColumnOptions = Pick<ColumnSource, "name" | "encoding" | "statistics">;
+
+/** The first row group fixes a file's columns. */
+interface StartedFile extends Layout {
+  readonly writer: ParquetWriter;
 }
 
 class ParquetEncoder implements FileEncoder {
   readonly #maker: RowMaker;
+  readonly #currentLayout: () => Layout;
   readonly #output = new ByteWriter();
   #file: StartedFile | null = null;
   /** The values of the next row group, by the indexes of their columns. */
@@ -44,16 +68,17 @@ class ParquetEncoder implements FileEncoder {
   #rowCount = 0;
   #rowsBytes = 0;
 
-  constructor(maker: RowMaker) {
+  constructor(maker: RowMaker, currentLayout: () => Layout) {
     this.#maker = maker;
+    this.#currentLayout = currentLayout;
   }
 
   async add(records: readonly ConsumedRecord[]): Promise<number> {
     let count = 0;
     for (const record of records) {
       const row = this.#maker.rowOf(record) ?? (await this.#maker.loadRow(record));
-      if (this.#file !== null && row.sequence > this.#file.sequence) break;
-      this.#append(row.cells);
+      if (this.#file !== null && !canTake(this.#file, row)) break;
+      this.#append(row);
       this.#rowsBytes += row.bytes;
       if (this.#rowsBytes >= rowGroupBytes) this.#writeRowGroup();
       count++;
@@ -78,12 +103,13 @@ class ParquetEncoder implements FileEncoder {
     return this.take();
   }
 
-  #append(cells: readonly unknown[]): void {
+  #append({ cells, columns, values }: Row): void {
     const row = this.#rowCount++;
     for (let index = 0; index < cells.length; index++) {
       const cell = cells[index];
-      if (cell !== null && cell !== undefined) this.#pendingAt(index).add(row, cell);
+      if (cell !== null) this.#pendingAt(index).add(row, cell);
     }
+    columns.forEach(({ index }, at) => this.#pendingAt(index).add(row, values[at]));
   }
 
   #pendingAt(index: number): PendingColumn {
@@ -94,8 +120,9 @@ class ParquetEncoder implements FileEncoder {
     this.#file ??= this.#start();
     const { writer, columns } = this.#file;
     const rowGroupSize = this.#rowCount;
+    const nulls: unknown[] = Array(rowGroupSize).fill(null);
     const columnData = columns.map((column) =>
-      sourceOf(column, this.#pendingAt(column.index), rowGroupSize),
+      sourceOf(column, this.#pending[column.index], nulls),
     );
     this.#pending = [];
     this.#rowCount = 0;
@@ -107,17 +134,38 @@ class ParquetEncoder implements FileEncoder {
   }
 
   #start(): StartedFile {
-    const { root } = this.#maker;
-    const columns = [...root.columns];
-    const schema = parquetSchemaOf(columns);
+    const layout = this.#currentLayout();
     const writer = new ParquetWriter({
       writer: this.#output,
-      schema: schema.map(withoutConversion),
+      schema: layout.plainSchema,
       codec: "ZSTD",
-      compressors: { ZSTD: (bytes) => zstdCompressSync(bytes) },
+      compressors: { ZSTD: (bytes) => zstdCompressSync(bytes, zstdOptions) },
     });
-    return { writer, columns, schema, sequence: root.topic.sequence };
+    return { ...layout, writer };
   }
+}
+
+function canTake({ writer, sequence, leafCount }: StartedFile, row: Row): boolean {
+  return row.sequence <= sequence && (writer.row_groups.length + 1) * leafCount <= chunksMax;
+}
+
+function layoutOf({ columns, topic: { sequence, version } }: ColumnGroup): Layout {
+  const typed = parquetSchemaOf(columns);
+  const schema = version === 1 ? typed : typed.map(withJsonAsText);
+  return {
+    sequence,
+    columns: columns.map((column) => ({
+      index: column.index,
+      name: column.name,
+      // The library's dictionaries turn -0 into 0.
+      ...(contains(column, "double") && { encoding: "PLAIN" }),
+      // The bounds of JSON and of bytes help no query.
+      statistics: !contains(column, "json") && !contains(column, "bytes"),
+    })),
+    schema,
+    plainSchema: schema.map(withoutConversion),
+    leafCount: schema.filter(({ type }) => type !== undefined).length,
+  };
 }
 
 /**
@@ -130,17 +178,19 @@ function withoutConversion(element: SchemaElement): SchemaElement {
   return element.type === "INT32" || element.type === "INT64" ? plain : element;
 }
 
-function sourceOf(column: Column, pending: PendingColumn, rowCount: number): ColumnSource {
+function sourceOf(
+  column: ColumnOptions,
+  pending: PendingColumn | undefined,
+  nulls: unknown[],
+): ColumnSource {
+  if (pending === undefined) return { ...column, codec: "UNCOMPRESSED", data: nulls };
   return {
-    name: column.name,
+    ...column,
+    codec: pending.sizeBytes < compressedBytesMin ? "UNCOMPRESSED" : "ZSTD",
     // The writer asks for one column at a time, so the others need no objects meanwhile.
     get data() {
-      return pending.toArray(rowCount);
+      return pending.toArray(nulls);
     },
-    // The library's dictionaries turn -0 into 0.
-    ...(contains(column, "double") && { encoding: "PLAIN" }),
-    // The bounds of JSON and of bytes help no query.
-    statistics: !contains(column, "json") && !contains(column, "bytes"),
   };
 }
 

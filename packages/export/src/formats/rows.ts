@@ -5,13 +5,17 @@ import { isJson } from "@sordini/schemas/exact-json";
 import { SchemaError } from "@sordini/schemas/format";
 import type { Framed, Frames } from "@sordini/schemas/record-codecs";
 import { hasLoneSurrogate, type ReadNotes, type Shape } from "@sordini/schemas/typed";
-import { ColumnGroup } from "./columns.ts";
+import { bindType } from "./bindings.ts";
+import { type Column, ColumnGroup } from "./columns.ts";
 import { SchemaColumns } from "./schema-columns.ts";
 import { type FormatOptions, TopicCodecs } from "./topic-codecs.ts";
 
 export interface Row {
-  /** The values, at the indexes of their columns. Bytes may be views of the record. */
+  /** The values of the columns that every file begins with. Bytes may be views of the record. */
   readonly cells: unknown[];
+  /** The other columns that are not null, and their values. */
+  readonly columns: Column[];
+  readonly values: unknown[];
   /** The highest sequence number of the columns that the row needs. */
   sequence: number;
   /** An estimate of its memory. */
@@ -31,7 +35,7 @@ const header: Shape = {
 
 /** The columns that every file begins with. */
 const fixedColumns = {
-  _partition: { kind: "int" },
+  _kafka_partition: { kind: "int" },
   _offset: { kind: "long" },
   _timestamp: { kind: "timestamp" },
   _key: text,
@@ -51,6 +55,7 @@ const at = Object.fromEntries(
 ) as Record<keyof typeof fixedColumns, number>;
 
 const noHeaders: readonly unknown[] = [];
+const noCells: readonly unknown[] = Object.keys(fixedColumns).map(() => null);
 const cellBytes = 16;
 
 /** Turns the records of a topic into rows, and adds the columns that their schemas need. */
@@ -58,15 +63,23 @@ export class RowMaker {
   readonly root: ColumnGroup;
   readonly codecs: TopicCodecs;
   readonly #schemas: SchemaColumns;
+  readonly #options: FormatOptions;
+  #hasExplainedJson = false;
 
   constructor(options: FormatOptions) {
     const onSuffix = (field: string, column: string): void => {
       const [from, to] = [JSON.stringify(field), JSON.stringify(column)];
-      const problem = `the field ${from} also has the column ${to}, since its type or case varies`;
-      options.warn(`${problem} (query both columns, in DuckDB with union_by_name = true)`);
+      const problem = `the field ${from} also has the column ${to}, since its type or name varies`;
+      options.warn(`${problem} (query both columns, and let the reader merge the files' schemas)`);
     };
-    this.root = new ColumnGroup({ sequence: 0, onSuffix });
-    for (const [name, shape] of Object.entries(fixedColumns)) this.root.bind(name, shape);
+    const { version } = options;
+    this.root = new ColumnGroup({ version, sequence: 0, onSuffix });
+    for (const [name, shape] of Object.entries(fixedColumns)) {
+      const isOld = version === 1 && name === "_kafka_partition";
+      const column = this.root.ownColumn(isOld ? "_partition" : name, shape);
+      bindType(column, shape, { readers: [], keepsAll: true });
+    }
+    this.#options = options;
     this.codecs = new TopicCodecs(options);
     this.#schemas = new SchemaColumns(this.root, this.codecs, options);
   }
@@ -90,10 +103,16 @@ export class RowMaker {
 
   #row(record: ConsumedRecord, { key, value }: Frames): Row {
     const { timestampMs } = record;
-    const cells = this.root.columns.map((): unknown => null);
+    const cells = noCells.slice();
     const size = (record.key?.length ?? 0) + (record.value?.length ?? 0);
-    const row = { cells, sequence: 0, bytes: size + cells.length * cellBytes };
-    cells[at._partition] = record.partition;
+    const row: Row = {
+      cells,
+      columns: [],
+      values: [],
+      sequence: 0,
+      bytes: size + cells.length * cellBytes,
+    };
+    cells[at._kafka_partition] = record.partition;
     cells[at._offset] = BigInt(record.offset);
     if (!Number.isSafeInteger(timestampMs)) addError(row, `timestamp: ${timestampMs} is too large`);
     else if (timestampMs !== -1) cells[at._timestamp] = BigInt(timestampMs) * 1000n;
@@ -107,11 +126,26 @@ export class RowMaker {
       if (key !== null) this.#decode(record, { side: "key", frame: key }, row);
     }
     if (record.value === null) return row;
-    if (value === null) writePlainValue(record.value, cells);
+    if (value === null) this.#writePlainValue(record.value, cells);
     else if (!this.#decode(record, { side: "value", frame: value }, row)) {
       cells[at._value_bytes] = record.value;
     }
     return row;
+  }
+
+  #writePlainValue(value: Uint8Array, cells: unknown[]): void {
+    const plain = textOf(value);
+    if (plain === null) cells[at._value_bytes] = value;
+    else cells[isQueryable(plain) ? at._value : at._value_text] = value;
+    if (this.#hasExplainedJson || cells[at._value] === null) return;
+    if (!/^\s*\{/.test(plain as string)) return;
+    this.#hasExplainedJson = true;
+    const { topic, warn } = this.#options;
+    warn(
+      `${topic} has JSON without a schema, so its fields are text in the column _value, and not ` +
+        "typed columns (to get those, load files with `sordini produce --register-schema`, or " +
+        `register a schema for the subject ${topic}-value and produce with it)`,
+    );
   }
 
   /** Returns whether the typed columns hold all of the key or value exactly. */
@@ -129,11 +163,15 @@ export class RowMaker {
         cells[at._key] = message.shape.kind === "string" ? value : codec.toJson(payload);
       } else {
         cells[at._value_type] = message.name;
-        if (notes.problem !== null) cells[at._value] = codec.toJson(payload);
       }
       const binding = schema.bindingOf(message);
-      binding.write(value, cells);
       row.sequence = Math.max(row.sequence, binding.sequence);
+      binding.write(value, notes, (column, cell) => {
+        row.columns.push(column);
+        row.values.push(cell);
+        row.bytes += cellBytes;
+      });
+      if (side === "value" && notes.problem !== null) cells[at._value] = codec.toJson(payload);
       row.bytes += notes.extraBytes + ((cells[at._value] as string | null)?.length ?? 0);
     } catch (error) {
       if (!(error instanceof SchemaError)) throw error;
@@ -157,12 +195,6 @@ function headersOf({ headers }: ConsumedRecord, row: Row): unknown[] {
     const value = raw && textOf(raw);
     return { name, value, value_bytes: raw !== null && value === null ? Buffer.from(raw) : null };
   });
-}
-
-function writePlainValue(value: Uint8Array, cells: unknown[]): void {
-  const plain = textOf(value);
-  if (plain === null) cells[at._value_bytes] = value;
-  else cells[isQueryable(plain) ? at._value : at._value_text] = value;
 }
 
 /** Returns null for binary data. A big-endian integer can be valid UTF-8, but has zero bytes. */

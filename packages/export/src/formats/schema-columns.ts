@@ -1,16 +1,18 @@
-import { BoundedMap } from "@sordini/base";
-import type { RecordSide, SchemaRegistry } from "@sordini/client";
+import type { RecordSide } from "@sordini/client";
 import type { SchemaCodec } from "@sordini/schemas/format";
 import type { Framed } from "@sordini/schemas/record-codecs";
-import type { Shape, TypedCodec, TypedMessage } from "@sordini/schemas/typed";
+import type { ReadNotes, Shape, TypedCodec, TypedMessage } from "@sordini/schemas/typed";
+import { bindFields, bindType, type Reader, type Store } from "./bindings.ts";
+import { structNameOf } from "./column-names.ts";
 import type { ColumnGroup } from "./columns.ts";
+import { type History, type Subject, Subjects, type VersionedMessage } from "./subjects.ts";
 import type { FormatOptions, TopicCodecs } from "./topic-codecs.ts";
 
 /** Writes a typed key or value into a row. */
 interface RowBinding {
   /** The highest sequence number of the columns that it writes. */
   readonly sequence: number;
-  write(value: unknown, row: unknown[]): void;
+  write(value: unknown, notes: ReadNotes, store: Store): void;
 }
 
 /** A schema, as the keys or the values of a topic use it. */
@@ -20,33 +22,25 @@ interface BoundSchema {
   bindingOf(message: TypedMessage): RowBinding;
 }
 
-interface SubjectUse {
-  readonly side: RecordSide;
-  readonly subject: string;
-}
-
-/** A user's field with such a name gets a prefix, so that it cannot take one of our columns. */
-const reservedName = /^_(partition|offset|timestamp|key|headers|value|schema_id|tombstone|error)/i;
-const versionsMax = 1_000;
+/** The column that holds a message's fields. Null means that they are columns of the row. */
+type Struct = { readonly key: string; readonly name: string } | null;
 
 /**
- * Gives schemas their columns. All versions of a subject are bound in their order, so that every
+ * Gives schemas their columns. All versions of a subject are bound in one order, so that every
  * exporter chooses the same names, whichever records it has seen.
  */
 export class SchemaColumns {
   readonly #root: ColumnGroup;
-  readonly #codecs: TopicCodecs;
+  readonly #subjects: Subjects;
   readonly #options: FormatOptions;
   readonly #bound = {
     key: new WeakMap<SchemaCodec, BoundSchema>(),
     value: new WeakMap<SchemaCodec, BoundSchema>(),
   };
-  /** The keys are a version and its subject. */
-  readonly #versions = new BoundedMap<string, readonly TypedMessage[]>(versionsMax);
 
   constructor(root: ColumnGroup, codecs: TopicCodecs, options: FormatOptions) {
     this.#root = root;
-    this.#codecs = codecs;
+    this.#subjects = new Subjects(codecs, options);
     this.#options = options;
   }
 
@@ -60,88 +54,84 @@ export class SchemaColumns {
     return this.#bound[side].get(codec) as BoundSchema;
   }
 
-  /** Fetches the other versions of a schema. Rejects if the registry fails or denies that. */
+  /** Fetches the other versions of a schema. Rejects if the registry or the destination fails. */
   async load(side: RecordSide, frame: Framed | null): Promise<void> {
-    if (this.has(side, frame)) return;
-    const { id: given, codec, subject: asked } = frame as Framed & { codec: SchemaCodec };
-    const { client, topic, signal } = this.#options;
-    const registry = client.schemaRegistry();
-    const usual = `${topic}-${side}`;
-    const key = typeof given === "number" ? given : { guid: given };
-    const { id, context = "" } = await registry.getSchema(key, { subject: asked, signal });
-    const uses = await registry.listUses(id, { deleted: true, context, signal });
-    const subjects = uses.map((each) => each.subject).sort();
-    const isUsual = subjects.includes(context + usual);
-    const subject = isUsual ? context + usual : subjects[0];
-    const history = subject === undefined ? [] : await this.#historyOf(subject, registry);
-    const use = { side, subject: isUsual ? usual : (subject ?? `${id}`) };
-    const bindings = new Map<TypedMessage, RowBinding>();
+    if (frame === null || this.has(side, frame)) return;
+    const codec = frame.codec as SchemaCodec;
+    const { id, subject, version } = await this.#subjects.find(side, frame);
+    const bindings = new Map<TypedMessage, { history: History; binding: RowBinding }>();
     const bindingOf = (message: TypedMessage): RowBinding => {
+      const { history } = subject;
       const known = bindings.get(message);
-      if (known !== undefined) return known;
-      const struct = this.#structOf(use, message);
-      for (const each of history) {
-        if (this.#structOf(use, each) === struct) this.#bind(struct, each.shape);
-      }
-      const binding = this.#bind(struct, message.shape);
-      bindings.set(message, binding);
+      if (known?.history === history) return known.binding;
+      const binding = this.#bindMessage(subject, { ...message, version });
+      bindings.set(message, { history, binding });
       return binding;
     };
     this.#bound[side].set(codec, { id, typed: codec.typed(), bindingOf });
   }
 
-  async #historyOf(subject: string, registry: SchemaRegistry): Promise<TypedMessage[]> {
-    const options = { deleted: true, signal: this.#options.signal };
-    const history: TypedMessage[] = [];
-    for (const version of await registry.listVersions(subject, options)) {
-      const key = `${version} ${subject}`;
-      let messages = this.#versions.get(key);
-      if (messages === undefined) {
-        const { id } = await registry.getVersion(subject, version, options);
-        const codec = await this.#codecs.load(id, subject);
-        messages = typeof codec === "string" ? [] : codec.typed().messages;
-        this.#versions.set(key, messages);
-      }
-      history.push(...messages);
+  #bindMessage(subject: Subject, message: VersionedMessage): RowBinding {
+    const { base, history } = subject;
+    const struct = this.#structOf(subject, message);
+    const all = history.messages.filter(
+      (each) => this.#structOf(subject, each)?.key === struct?.key,
+    );
+    const first = all.filter(({ version }) => version === base);
+    const readersOf = (writer: VersionedMessage, among: readonly VersionedMessage[]): Reader[] =>
+      among
+        .filter(({ name, version }) => name === writer.name && version >= base)
+        .map(({ shape, version }) => ({
+          shape: recordOf(shape),
+          replaces: version === base && writer.version < base,
+          isNewest: version === history.newest,
+        }));
+    for (const each of [...first, ...all]) {
+      this.#bind(struct, each.shape, each.version < base ? readersOf(each, first) : []);
     }
-    return history;
+    // Queries of a version 1 destination rely on each row having only its own version's columns.
+    const readers = this.#options.version === 1 ? [] : readersOf(message, all);
+    return this.#bind(struct, message.shape, readers);
   }
 
-  /**
-   * Returns the name of the struct that holds a message's fields, or null if they are columns of
-   * the row. Two subjects have no common order, so they cannot share names.
-   */
-  #structOf({ side, subject }: SubjectUse, { name, isExpected }: TypedMessage): string | null {
-    if (!isExpected) return `_${side}:${subject}:${name}`;
-    if (subject !== `${this.#options.topic}-${side}`) return `_${side}:${subject}`;
-    return side === "key" ? "_key_fields" : null;
+  /** Two subjects have no common order, so they cannot share names. */
+  #structOf({ side, name: subject }: Subject, { name, isExpected }: TypedMessage): Struct {
+    const { topic, version } = this.#options;
+    if (isExpected && subject === `${topic}-${side}`) {
+      return side === "key" ? { key: "_key_fields", name: "_key_fields" } : null;
+    }
+    const parts = isExpected ? [side, subject] : [side, subject, `${name}`];
+    return { key: parts.join(":"), name: structNameOf(parts, version) };
   }
 
-  #bind(struct: string | null, shape: Shape): RowBinding {
-    const isRecord = shape.kind === "record";
-    const fields = isRecord ? shape.fields : [["value", shape] as const];
-    const valuesOf = (value: unknown) => (isRecord ? (value as unknown[] | null) : [value]);
-    if (struct !== null) {
-      const { column, sequence, convert } = this.#root.bind(
-        `_ ${struct}`,
-        { kind: "record", fields },
-        struct,
-      );
+  #bind(struct: Struct, shape: Shape, readers: readonly Reader[]): RowBinding {
+    const record = recordOf(shape);
+    const at = { readers, keepsAll: true };
+    const valuesOf = (value: unknown) =>
+      shape.kind === "record" ? (value as unknown[] | null) : [value];
+    if (struct === null) {
+      const binding = bindFields(this.#root, record.fields, at);
       return {
-        sequence,
-        write: (value, row) => void (row[column.index] = convert(valuesOf(value))),
+        sequence: binding.sequence,
+        write(value, notes, store) {
+          const values = valuesOf(value);
+          if (values !== null) binding.write(values, notes, store);
+        },
       };
     }
-    const bound = fields.map(([name, each]) =>
-      this.#root.bind(`field ${name}`, each, reservedName.test(name) ? `field${name}` : name),
-    );
+    const column = this.#root.ownColumn(struct.key, record, struct.name);
+    const { sequence, convert } = bindType(column, record, at);
     return {
-      sequence: Math.max(...bound.map(({ sequence }) => sequence)),
-      write(value, row) {
+      sequence: Math.max(sequence, column.sequence),
+      write(value, notes, store) {
         const values = valuesOf(value);
-        if (values === null) return;
-        bound.forEach(({ column, convert }, index) => (row[column.index] = convert(values[index])));
+        if (values !== null) store(column, convert?.(values, notes));
       },
     };
   }
+}
+
+/** A value that is not a record counts as one with the field `value`. */
+function recordOf(shape: Shape): Extract<Shape, { kind: "record" }> {
+  return shape.kind === "record" ? shape : { kind: "record", fields: [["value", shape]] };
 }

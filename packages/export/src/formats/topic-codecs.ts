@@ -7,12 +7,15 @@ import {
 } from "@sordini/client";
 import { SchemaError } from "@sordini/schemas/format";
 import { RecordCodecs } from "@sordini/schemas/record-codecs";
+import type { Destination } from "../destination.ts";
 
 export interface FormatOptions {
   readonly client: Pick<ClientApi, "schemaRegistry">;
   readonly topic: string;
   /** The destination's version. Version 1 has the columns of 1.0.0-rc.5. */
   readonly version: 1 | 2;
+  /** Its documents record which version of a subject has the plain names. */
+  readonly destination: Destination;
   readonly signal: AbortSignal;
   /** Reports records that are exported undecoded. The message may contain a record's text. */
   readonly warn: (message: string) => void;
@@ -25,13 +28,23 @@ const absences: ReadonlySet<string> = new Set([
   "SCHEMA_VERSION_NOT_FOUND",
 ]);
 
+/** A schema that the registry lacks is requested again after this time, and not for each file. */
+const absenceMs = 10_000;
+
 /** The codecs of one exported topic. An outage or a denial is an error, not a bad record. */
 export class TopicCodecs extends RecordCodecs {
   readonly #warn: FormatOptions["warn"];
+  #forgottenAtMs = performance.now();
 
   constructor({ client, signal, warn }: FormatOptions) {
     super({ registry: () => client.schemaRegistry(), signal, explain });
     this.#warn = warn;
+  }
+
+  override forgetFailures(): void {
+    if (performance.now() - this.#forgottenAtMs < absenceMs) return;
+    this.#forgottenAtMs = performance.now();
+    super.forgetFailures();
   }
 
   /** Warns of the first record that a schema cannot decode. */

@@ -56,7 +56,7 @@ describe("Parquet", () => {
     expect((await lake.select("plain", others))[0]).toEqual([
       `${records[0]?.offset}`,
       "1700000000123",
-      "JSON",
+      "VARCHAR",
       "9007199254740993",
       [
         { name: "trace", value: "a", value_bytes: null },
@@ -86,7 +86,7 @@ describe("Parquet", () => {
     );
     const key = await lake.register("typed-key", avro({ id: "long" }));
     const value = ride.encode(`{"day":"2027-01-04","at":"1969-12-31T23:59:59.999Z",
-      "local":"2027-01-04T10:00:00.123456789","clock":"23:59:59.999","status":"PAID",
+      "local":"2027-01-04T10:00:00.123456","clock":"23:59:59.999","status":"PAID",
       "either":9007199254740993,"next":null,"huge":1e48,"stop":{"constructor":null,"__proto__":3},
       "fare":1,"Fare":2,"_offset":"mine"}`);
     const records = await lake.store([{ key: key.encode('{"id":17}'), value }]);
@@ -95,7 +95,7 @@ describe("Parquet", () => {
     expect(warnings).toEqual([expect.stringContaining('the column "Fare__long"')]);
     const times = 'day, epoch_ms("at"), local, clock';
     expect(await lake.select("typed", times)).toEqual([
-      ["2027-01-04", "-1", "2027-01-04 10:00:00.123456789", "23:59:59.999"],
+      ["2027-01-04", "-1", "2027-01-04 10:00:00.123456", "23:59:59.999000"],
     ]);
     expect(await lake.select("typed", "status, either, next, huge, stop.__proto__")).toEqual([
       ["PAID", "9007199254740993", null, `1${"0".repeat(48)}.0`, "3"],
@@ -128,7 +128,7 @@ describe("Parquet", () => {
     ]);
     await lake.write("events", records);
     const columns = `_value_type, ride_id, epoch_us(paid_at), card.brand, notes['1'], tip, reason,
-      "_value:events-value:Card".brand, _value_bytes is not null, _value->>'paidAt'`;
+      _value__events_value__Card.brand, _value_bytes is not null, _value->>'paidAt'`;
     const exact = "1970-01-01T00:00:00.000001999Z";
     expect(await lake.select("events", columns)).toEqual([
       [

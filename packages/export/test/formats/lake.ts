@@ -6,9 +6,14 @@ import { Client, type ConsumedRecord, type OutgoingRecord } from "@sordini/clien
 import { codecOf } from "@sordini/schemas/record-codecs";
 import { writeFrame } from "@sordini/schemas/wire";
 import { startCluster } from "@sordini/testing";
+import type { Destination } from "../../src/destination.ts";
+import type { FileFormat } from "../../src/format.ts";
 import { type FormatOptions, loadFormat } from "../../src/formats/index.ts";
 
 export type Lake = Awaited<ReturnType<typeof startLake>>;
+
+/** With `fileFormat`, the exporter is one that has written before. */
+type WriteOptions = Partial<FormatOptions> & { format?: "jsonl"; fileFormat?: FileFormat };
 
 export function avro(fields: Record<string, unknown>, name = "Row"): object {
   const list = Object.entries(fields).map(([field, type]) => ({ name: field, type }));
@@ -31,6 +36,7 @@ export async function startLake() {
   const connection = await database.connect();
   await client.admin().createTopics([{ name: "scratch", partitions: 1 }]);
   await client.schemaRegistry().setCompatibility(null, "NONE");
+  const destinations = new Map<string, Destination>();
   let fileCount = 0;
   return {
     client,
@@ -39,15 +45,21 @@ export async function startLake() {
       register(client, subject, { schema, type }),
     store: (records: readonly OutgoingRecord[]) => store(client, records),
 
+    formatOf(topic: string, options: WriteOptions = {}): Promise<FileFormat> {
+      const { signal } = new AbortController();
+      const destination = destinations.getOrInsertComputed(topic, documentsInMemory);
+      const warn = () => undefined;
+      const defaults = { version: 2 as const, client, topic, destination, signal, warn };
+      return loadFormat(options.format ?? "parquet", { ...defaults, ...options });
+    },
+
     /** Exports as a new exporter would, and returns the number of records in each file. */
     async write(
       topic: string,
       records: readonly ConsumedRecord[],
-      options: Partial<FormatOptions> & { format?: "jsonl" } = {},
+      options: WriteOptions = {},
     ): Promise<number[]> {
-      const { signal } = new AbortController();
-      const defaults = { version: 2 as const, client, topic, signal, warn: () => undefined };
-      const format = await loadFormat(options.format ?? "parquet", { ...defaults, ...options });
+      const format = options.fileFormat ?? (await this.formatOf(topic, options));
       mkdirSync(path.join(directory, topic), { recursive: true });
       const counts: number[] = [];
       for (let left = records; left.length > 0; left = left.slice(counts.at(-1))) {
@@ -65,13 +77,24 @@ export async function startLake() {
       return (await connection.runAndReadAll(sql.replaceAll("~", directory))).getRowsJson();
     },
 
-    async exportValues(topic: string, values: readonly (Uint8Array | string | null)[]) {
-      return this.write(topic, await this.store(values.map((value) => ({ value }))));
+    async exportValues(
+      topic: string,
+      values: readonly (Uint8Array | string | null)[],
+      options: WriteOptions = {},
+    ) {
+      return this.write(topic, await this.store(values.map((value) => ({ value }))), options);
     },
 
     select(topic: string, columns: string) {
       const files = `read_parquet('~/${topic}/*.parquet', union_by_name = true)`;
       return this.query(`select ${columns} from ${files} order by _offset`);
+    },
+
+    /** Returns the names and types of the columns after those that every file has. */
+    async columnsOf(topic: string): Promise<string[]> {
+      const files = `read_parquet('~/${topic}/*.parquet', union_by_name = true)`;
+      const columns = await this.query(`describe select * from ${files}`);
+      return columns.slice(13).map(([name, type]) => `${name as string} ${type as string}`);
     },
 
     async stop(): Promise<void> {
@@ -82,6 +105,16 @@ export async function startLake() {
       rmSync(directory, { recursive: true });
     },
   };
+}
+
+/** A format uses only the documents of a destination. */
+function documentsInMemory(): Destination {
+  const documents = new Map<string, string>();
+  const used: Pick<Destination, "read" | "create"> = {
+    read: async (name) => documents.get(name) ?? null,
+    create: async (name, text) => !documents.has(name) && documents.set(name, text).has(name),
+  };
+  return used as Destination;
 }
 
 /** Text is Protobuf, and an object is Avro unless the type is JSON. */

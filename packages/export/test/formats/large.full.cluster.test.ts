@@ -10,12 +10,6 @@ beforeAll(async () => {
 
 afterAll(() => lake?.stop());
 
-async function usersColumns(topic: string): Promise<string[]> {
-  const files = `read_parquet('~/${topic}/*.parquet', union_by_name = true)`;
-  const columns = await lake.query(`describe select * from ${files}`);
-  return columns.slice(13).map(([name, type]) => `${name as string} ${type as string}`);
-}
-
 test("Parquet ends a file only for a new column, and keeps other subjects apart", async () => {
   const first = await lake.register("mixed-value", avro({ a: "string" }));
   const second = await lake.register("mixed-value", avro({ a: "string", b: "long" }));
@@ -25,14 +19,14 @@ test("Parquet ends a file only for a new column, and keeps other subjects apart"
   const foreign = [other.encode('{"a":0.5}'), ...switches];
   const values = [...Array.from({ length: 20 }, () => long), ...switches, ...foreign, ...foreign];
   expect(await lake.exportValues("mixed", values)).toEqual([22, 6]);
-  expect(await usersColumns("mixed")).toEqual([
+  expect(await lake.columnsOf("mixed")).toEqual([
     "a VARCHAR",
     "b BIGINT",
-    "_value:Other STRUCT(a DOUBLE)",
+    "_value__Other STRUCT(a DOUBLE)",
   ]);
   const filtered = "select count(*) from '~/mixed/*.parquet' where a between 'x' and 'y'";
   expect(await lake.query(filtered)).toEqual([["23"]]);
-  const groups = "select max(row_group_id), min(compression) from parquet_metadata('~/mixed/*')";
+  const groups = "select max(row_group_id), max(compression) from parquet_metadata('~/mixed/*')";
   expect(await lake.query(groups)).toEqual([["1", "ZSTD"]]);
   expect(await lake.query("select sum(length(a)) from '~/mixed/*.parquet'")).toEqual([
     ["10000006"],
@@ -90,4 +84,20 @@ test("generated values come back exactly from both formats", async () => {
   expect(await lake.query(lines)).toEqual(
     rows.map(({ id }, index) => [Buffer.from(values[index] ?? []).toString("base64"), id]),
   );
+});
+
+test("nulls do not end a row group, and a file ends before its footer is large", async () => {
+  const properties = Object.fromEntries(
+    Array.from({ length: 1_990 }, (_, index) => [`f${index}`, { type: "string" }]),
+  );
+  const { frame } = await lake.register("wide-value", { properties }, "JSON");
+  const [sparse, large] = await lake.store(
+    ["x", "x".repeat(500_000)].map((text) => ({ value: frame(`{"f7":"${text}"}`) })),
+  );
+  await lake.write("wide", Array(5_000).fill(sparse));
+  const groups = "select num_row_groups from parquet_file_metadata('~/wide/*') order by file_name";
+  expect(await lake.query(groups)).toEqual([["1"]]);
+  expect(await lake.write("wide", Array(170).fill(large))).toEqual([153, 17]);
+  expect((await lake.query(groups)).flat()).toEqual(["1", "9", "1"]);
+  expect(await lake.query("select count(f7) from '~/wide/*.parquet'")).toEqual([["5170"]]);
 });

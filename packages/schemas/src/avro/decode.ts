@@ -1,4 +1,5 @@
 import { hyphenatedUuid } from "@sordini/base";
+import { widenFloat } from "../floats.ts";
 import { nestingDepthMax, SchemaError } from "../format.ts";
 import { AvroReader } from "./binary.ts";
 import {
@@ -57,7 +58,7 @@ export class Decoder {
       case "long":
         return this.#integer(type);
       case "float":
-        return formatFloat(reader.float());
+        return formatDouble(widenFloat(reader.float()));
       case "double":
         return formatDouble(reader.double());
       case "string":
@@ -152,16 +153,6 @@ function membersOf(record: RecordType): readonly Member[] {
   });
   knownMembers.set(record, members);
   return members;
-}
-
-/** Uses the fewest digits that identify the float, so 0.1 is not shown as 0.10000000149011612. */
-function formatFloat(value: number): string {
-  if (value === 0) return formatDouble(value);
-  for (let digits = 1; digits <= 9; digits++) {
-    const rounded = Number(value.toPrecision(digits));
-    if (Math.fround(rounded) === value) return formatDouble(rounded);
-  }
-  return formatDouble(value);
 }
 
 function formatDouble(value: number): string {

@@ -30,15 +30,15 @@ const date: TimeType = {
 };
 
 const timestampMillis = timestamp(3, "Z");
-const timestampMicros = timestamp(6, "Z");
+const timeMicros = timeOfDay(6);
 
 /** The keys are the underlying type and the logical type. */
 const timeTypes = new Map<string, TimeType>([
   ["int date", date],
   ["int time-millis", timeOfDay(3)],
-  ["long time-micros", timeOfDay(6)],
+  ["long time-micros", timeMicros],
   ["long timestamp-millis", timestampMillis],
-  ["long timestamp-micros", timestampMicros],
+  ["long timestamp-micros", timestamp(6, "Z")],
   ["long timestamp-nanos", timestamp(9, "Z")],
   ["long local-timestamp-millis", timestamp(3, "")],
   ["long local-timestamp-micros", timestamp(6, "")],
@@ -57,9 +57,27 @@ export function parseDate(text: string): number | null {
   return days === null ? null : Number(days);
 }
 
-/** Returns null unless the text is an ISO 8601 time with a zone, in whole microseconds. */
-export function parseTimestampMicros(text: string): bigint | null {
-  return timestampMicros.parse(text);
+const instant = /^(.{10})[t ](\d\d:\d\d)(?::(\d\d)(?:[.,](\d+))?)?(?:z|([+-]\d\d)(?::?(\d\d))?)$/i;
+
+/**
+ * Reads a time with a zone, as RFC 3339 or ISO 8601 spell it, or returns null. It cuts further
+ * digits and a leap second to the last microsecond before them.
+ */
+export function parseInstant(text: string): { micros: bigint; isExact: boolean } | null {
+  const match = instant.exec(text);
+  if (match === null) return null;
+  const [, day, minute, second = "00", fraction = "", hours = "+00", minutes = "00"] = match;
+  const isLeap = second === "60";
+  const ms = parseIso(`${day}T${minute}:${isLeap ? "59" : second}`, `${hours}:${minutes}`);
+  if (ms === null) return null;
+  const micros = isLeap ? 999_999n : BigInt(fraction.slice(0, 6).padEnd(6, "0"));
+  const isExact = !isLeap && !/[1-9]/.test(fraction.slice(6));
+  return { micros: BigInt(ms) * 1000n + micros, isExact };
+}
+
+/** Formats the microseconds since midnight, or returns null if they are not within a day. */
+export function formatTimeOfDay(micros: bigint): string | null {
+  return timeMicros.format(micros);
 }
 
 /**
@@ -139,7 +157,7 @@ export function decimalTypeOf(type: AvroType): DecimalType | null {
 }
 
 /** Formats a big-endian two's complement number that has `scale` digits after the point. */
-export function formatDecimal(bytes: Buffer, { scale }: DecimalType): string {
+export function formatDecimal(bytes: Buffer, { scale }: Pick<DecimalType, "scale">): string {
   const unscaled = unscaledOf(bytes);
   const digits = `${unscaled < 0n ? -unscaled : unscaled}`.padStart(scale + 1, "0");
   const point = digits.length - scale;

@@ -1,4 +1,5 @@
 import { hyphenatedUuid } from "@sordini/base";
+import { widenFloat } from "../floats.ts";
 import {
   type FieldKind,
   fieldKindsOf,
@@ -7,11 +8,13 @@ import {
   noteProblem,
   type ReadNotes,
   type ScalarKind,
+  type Shape,
   ShapeBudget,
   type Typed,
   type TypedCodec,
 } from "../typed.ts";
 import { Decoder } from "./decode.ts";
+import { encodeDefault } from "./encode.ts";
 import {
   decimalSizeMax,
   type DecimalType,
@@ -22,7 +25,7 @@ import {
   unscaledOf,
 } from "./logical-types.ts";
 import { Input } from "./read-value.ts";
-import type { ArrayType, AvroType, MapType, UnionType } from "./types.ts";
+import type { ArrayType, AvroType, Field, MapType, UnionType } from "./types.ts";
 
 class TypedInput extends Input {
   /** The JSON parts of a payload share one limit on their size. */
@@ -61,7 +64,7 @@ function readerOf(type: AvroType, at: Scope): Reader {
     case "long":
       return integerReader(type);
     case "float":
-      return scalar("double", (input) => input.float());
+      return scalar("double", (input) => widenFloat(input.float()));
     case "double":
       return scalar("double", (input) => input.double());
     case "string":
@@ -80,16 +83,23 @@ function readerOf(type: AvroType, at: Scope): Reader {
     case "record": {
       if (!at.budget.admits(type, type.fields.size, at.parents)) return jsonReader(type);
       const inner = { ...at, parents: [...at.parents, type] };
-      const fields = Array.from(type.fields.values(), (field) => ({
-        name: field.name,
-        ...readerOf(field.type, inner),
-      }));
+      const fields = Array.from(type.fields.values(), (field) => fieldReader(field, inner));
+      const shapes = fields.map(({ name, shape }): [string, Shape] => [name, shape]);
       return {
-        shape: { kind: "record", fields: fields.map(({ name, shape }) => [name, shape]) },
+        shape: { kind: "record", name: type.name, fields: shapes },
         read: (input, notes) => fields.map(({ read }) => read(input, notes)),
       };
     }
   }
+}
+
+function fieldReader(field: Field, at: Scope): Reader & { name: string } {
+  const { shape, read } = readerOf(field.type, at);
+  const readDefault = (notes: ReadNotes): unknown => {
+    const bytes = encodeDefault(field);
+    return bytes && read(new TypedInput(bytes), notes);
+  };
+  return { name: field.name, shape: { ...shape, aliases: field.aliases, readDefault }, read };
 }
 
 function scalar(kind: ScalarKind, read: Reader["read"], fieldKind?: FieldKind): Reader {

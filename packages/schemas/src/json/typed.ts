@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import type { ResolvedSchema } from "@sordini/model/schemas";
-import { parseDate, parseScaled, parseTimestampMicros } from "../avro/logical-types.ts";
+import { parseDate, parseInstant, parseScaled } from "../avro/logical-types.ts";
 import {
   isArray,
   isObject,
@@ -12,6 +12,7 @@ import {
 import { SchemaError } from "../format.ts";
 import {
   fieldKindsOf,
+  finerThanMicros,
   fitLong,
   hasLoneSurrogate,
   itemBytes,
@@ -162,14 +163,20 @@ function digitsOf(text: string): string {
 
 function stringReader(parts: readonly Keywords[]): Reader {
   const has = (format: string) => parts.every((part) => part.format === format);
-  const ofText = (shape: Shape, parse: (text: string) => unknown) =>
-    checked(shape, (json) => (typeof json === "string" ? parse(json) : undefined));
+  const ofText = (shape: Shape, parse: (text: string, notes: ReadNotes) => unknown) =>
+    checked(shape, (json, notes) => (typeof json === "string" ? parse(json, notes) : undefined));
   if (has("date")) return ofText({ kind: "date" }, parseDate);
-  if (has("date-time")) return ofText({ kind: "timestamp" }, parseTimestampMicros);
+  if (has("date-time")) return ofText({ kind: "timestamp" }, readTimestamp);
   const isFree = parts.some(
     (part) => (part.enum ?? part.const ?? part.pattern ?? part.minLength) === undefined,
   );
   return ofText({ kind: "string", fieldKinds: [isFree ? "text" : "symbol"] }, (text) => text);
+}
+
+function readTimestamp(text: string, notes: ReadNotes): bigint | undefined {
+  const time = parseInstant(text);
+  if (time?.isExact === false) noteProblem(notes, finerThanMicros);
+  return time?.micros;
 }
 
 function listOf({ shape, read }: Reader): Reader {

@@ -7,12 +7,15 @@ import {
 } from "@bufbuild/protobuf";
 import { nestedTypes, reflect, type ReflectMessage } from "@bufbuild/protobuf/reflect";
 import { FeatureSet_FieldPresence, isWrapperDesc, type Timestamp } from "@bufbuild/protobuf/wkt";
+import { widenFloat } from "../floats.ts";
 import { isStackOverflow, SchemaError } from "../format.ts";
 import {
+  cutToMicros,
   fitLong,
   itemBytes,
   noteProblem,
   type ReadNotes,
+  type Shape,
   ShapeBudget,
   type Typed,
   type TypedCodec,
@@ -72,11 +75,14 @@ function messageReader(type: DescMessage, at: Scope): Typed<ReflectMessage> {
     };
   }
   const inner = { ...at, parents: [...at.parents, type] };
-  const fields = type.fields.map((field) => ({ name: field.name, ...fieldReader(field, inner) }));
-  // In the JSON mapping, null leaves any field unset.
-  const shapes = fields.map(({ name, shape }) => [name, { ...shape, isNullable: true }] as const);
+  const fields = type.fields.map((field) => ({ field, ...fieldReader(field, inner) }));
+  const shapes = fields.map(({ field: { name, number }, shape, read }): [string, Shape] => {
+    const readDefault = (notes: ReadNotes) => read(reflect(type), notes);
+    // In the JSON mapping, null leaves any field unset.
+    return [name, { ...shape, isNullable: true, number, readDefault }];
+  });
   return {
-    shape: { kind: "record", fields: shapes },
+    shape: { kind: "record", name: type.typeName, fields: shapes },
     read: (message, notes) => fields.map(({ read }) => read(message, notes)),
   };
 }
@@ -84,8 +90,7 @@ function messageReader(type: DescMessage, at: Scope): Typed<ReflectMessage> {
 /** Microseconds cover all years of a Timestamp, and Spark refuses columns of nanoseconds. */
 function readTimestamp({ message }: ReflectMessage, notes: ReadNotes): bigint | null {
   const { seconds, nanos } = message as Timestamp;
-  if (nanos % 1000 !== 0) noteProblem(notes, "a timestamp is finer than a microsecond");
-  return fitLong(seconds * 1_000_000n + BigInt(Math.floor(nanos / 1000)), notes);
+  return fitLong(seconds * 1_000_000n + cutToMicros(BigInt(nanos), notes), notes);
 }
 
 function fieldReader(field: DescField, at: Scope): Typed<ReflectMessage> {
@@ -127,6 +132,7 @@ function itemReader(field: DescField, at: Scope): Typed<unknown> {
     case ScalarType.BOOL:
       return { shape: { kind: "boolean" }, read: (item) => item };
     case ScalarType.FLOAT:
+      return { shape: { kind: "double" }, read: (item) => widenFloat(item as number) };
     case ScalarType.DOUBLE:
       return { shape: { kind: "double" }, read: (item) => item };
     case ScalarType.STRING:
