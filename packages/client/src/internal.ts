@@ -23,3 +23,5 @@ export { deadJobOf } from "./redrive/dead-jobs.ts";
 export { unlessDenied } from "./errors.ts";
 export { checkSeesAllGroups, isTopicHidden } from "./admin/visibility.ts";
 export { compareWithLog, fingerprintOf } from "./consumer/fingerprints.ts";
+export { deserializeRecords, serializeRecord } from "./consumer/serialized-records.ts";
+export { isRealTopicId } from "./cluster/topic-ids.ts";

@@ -1,13 +1,22 @@
-import { type Destination, ExportError } from "./destination.ts";
+import { eachInParallel } from "@sordini/base";
+import { type Destination, ExportError, type StagedFile } from "./destination.ts";
 import type { Claim, ClaimedFile, Manifest } from "./documents.ts";
-import { claimSchema, positionName, readDocument } from "./documents.ts";
+import { claimSchema, readDocument, textOfClaim } from "./documents.ts";
+import { positionName } from "./layout.ts";
 import { recreatedError } from "./manifest.ts";
 
 export interface ChainOptions {
   readonly topic: string;
   readonly destination: Destination;
   readonly manifest: Manifest;
+  /** Called for each file of a claim whose publication this process has completed. */
+  readonly onFile: (file: ExportedFile) => void;
 }
+
+export type ExportedFile = Pick<ClaimedFile, "name" | "recordCount" | "sizeBytes">;
+
+/** A range of a partition, and the staged files with its records. */
+export type StagedRange = Omit<Claim, "topicId" | "isPublished">;
 
 /**
  * The claims of one partition. Each is named by its start, which is the end of the one before.
@@ -18,6 +27,8 @@ export class ClaimChain {
   /** The latest claim that this process knows to be published. */
   last: Claim | null = null;
   readonly #options: ChainOptions;
+  /** The start of the latest claim whose files were passed to `onFile`. */
+  #reportedStart = -1;
 
   constructor(partition: number, options: ChainOptions) {
     this.partition = partition;
@@ -29,7 +40,7 @@ export class ClaimChain {
     return this.last?.end ?? this.#options.manifest.starts[this.partition] ?? 0;
   }
 
-  /** Moves to the end of the chain, and publishes the file of an exporter that has not done so. */
+  /** Moves to the end of the chain, and publishes the files of an exporter that has not done so. */
   async follow(): Promise<void> {
     this.last ??= await this.#read(this.#hintName);
     for (;;) {
@@ -41,58 +52,75 @@ export class ClaimChain {
   }
 
   /**
-   * Claims a staged file that starts at `position`, and publishes it. If another exporter was
-   * first, this discards the file, moves past the other's files and returns false.
+   * Claims staged files that start at `position`, and publishes them. If another exporter was
+   * first, this discards them, moves past the other's files and returns false.
    */
-  async extend(staged: Omit<Claim, "topicId" | "isPublished">): Promise<boolean> {
+  async extend(staged: StagedRange): Promise<boolean> {
     const { destination, manifest } = this.#options;
     const claim = { topicId: manifest.topicId, ...staged, isPublished: false };
     const name = this.#nameAt(claim.start);
-    if (await destination.create(name, JSON.stringify(claim))) {
+    if (await destination.create(name, textOfClaim(claim, manifest.version))) {
       await this.#publish(claim);
       return true;
     }
     // If the response to this very claim was lost, the repeated request has found it.
     const winner = await this.#read(name);
-    const isOwn = winner?.file?.id === claim.file?.id;
-    if (winner !== null && !isOwn && claim.file !== null) {
-      await destination.discard(claim.file);
-      await destination.discard({ name: claim.file.name, id: claim.file.markerId });
+    const isOwn = winner?.files[0]?.id === claim.files[0]?.id;
+    if (winner !== null && !isOwn) {
+      await this.#discard(claim.files);
+      await this.#discard(claim.files.map(markerOf));
     }
     await this.follow();
     return isOwn;
   }
 
   async #publish(claim: Claim): Promise<void> {
-    const { destination } = this.#options;
-    const { file } = claim;
-    if (file !== null && !(await destination.publish(file))) {
-      await this.#checkPublished(claim, file);
-    }
+    const { destination, manifest, onFile } = this.#options;
+    const gone: ClaimedFile[] = [];
+    await eachInParallel(claim.files, async (file) => {
+      if (!(await destination.publish(file))) gone.push(file);
+    });
+    if (gone.length > 0) await this.#checkPublished(claim, gone);
+    // If one of the writes fails, the next attempt comes here again.
+    if (this.#reportedStart !== claim.start) for (const file of claim.files) onFile(file);
+    this.#reportedStart = claim.start;
     const published = { ...claim, isPublished: true };
-    await destination.write(this.#nameAt(claim.start), JSON.stringify(published));
+    const text = textOfClaim(published, manifest.version);
+    await destination.write(this.#nameAt(claim.start), text);
     // A frozen exporter may replace the hint with an older one, from which the chain leads on.
-    await destination.write(this.#hintName, JSON.stringify(published));
+    await destination.write(this.#hintName, text);
     this.last = published;
-    if (file !== null) await destination.discard({ name: file.name, id: file.markerId });
+    await this.#discard(claim.files.map(markerOf));
   }
 
   /**
-   * Throws unless the staged file is gone because it was published. A cleaner would also have
-   * deleted its marker, which exporters delete only after they have updated the claim.
+   * Throws unless each of the staged files is gone because it was published. A cleaner would also
+   * have deleted that file's marker, which exporters delete only after they have updated the claim.
    */
-  async #checkPublished(claim: Claim, file: ClaimedFile): Promise<void> {
+  async #checkPublished(claim: Claim, gone: readonly ClaimedFile[]): Promise<void> {
     const { destination, topic } = this.#options;
+    const staged = await destination.listStaged(gone.map(({ name }) => name));
+    const ids = new Set(staged.map(({ id }) => id));
+    const unmarked = gone.filter(({ markerId }) => !ids.has(markerId));
+    const missing: string[] = [];
+    await eachInParallel(unmarked, async ({ name }) => {
+      if (!(await destination.hasFile(name))) missing.push(name);
+    });
     const name = this.#nameAt(claim.start);
-    if ((await destination.listStaged(file.name)).some(({ id }) => id === file.markerId)) return;
-    if ((await destination.hasFile(file.name)) || (await this.#read(name))?.isPublished) return;
-    const path = `${destination.paths.files}/${file.name}`;
+    if (missing.length === 0 || (await this.#read(name))?.isPublished) return;
     const records = `offsets ${claim.start} to ${claim.end - 1} of ${topic}-${this.partition}`;
+    const others = missing.length > 1 ? ` and ${missing.length - 1} more` : "";
     throw new ExportError(
-      `An exporter stopped while it published ${path} (${records}), and the file is not there. ` +
-        `If it was moved away, set "isPublished" to true in ${destination.paths.documents}/` +
-        `${name}. Otherwise, delete that claim to export the records again.`,
+      `An exporter stopped while it published ${records}, and of their files, ` +
+        `${destination.paths.files}/${missing.sort()[0]}${others} cannot be found. Stop all ` +
+        `exporters. If every missing file was moved away, set "isPublished" to true in ` +
+        `${destination.paths.documents}/${name}. Otherwise, delete the files that this claim ` +
+        "lists, wherever they are, and then the claim, to export the records again.",
     );
+  }
+
+  #discard(files: readonly StagedFile[]): Promise<void> {
+    return eachInParallel(files, (file) => this.#options.destination.discard(file));
   }
 
   async #read(name: string): Promise<Claim | null> {
@@ -110,4 +138,8 @@ export class ClaimChain {
   get #hintName(): string {
     return `latest/${this.partition}`;
   }
+}
+
+function markerOf({ name, markerId }: ClaimedFile): StagedFile {
+  return { name, id: markerId };
 }

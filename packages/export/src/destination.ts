@@ -20,8 +20,8 @@ export interface Destination {
   publish(file: StagedFile): Promise<boolean>;
   /** Deletes a staged file, unless it is gone. */
   discard(file: StagedFile): Promise<void>;
-  /** Lists the staged files with this name or, without one, as many as the store reveals. */
-  listStaged(name?: string): Promise<StagedFile[]>;
+  /** Lists at least the staged files with these names or, without any, what the store reveals. */
+  listStaged(names?: readonly string[]): Promise<StagedFile[]>;
   /** Returns whether a data file is visible: the one with this name or, without one, any. */
   hasFile(name?: string): Promise<boolean>;
 }

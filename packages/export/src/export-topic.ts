@@ -2,13 +2,13 @@ import { hash } from "node:crypto";
 import { abortable, sleep } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import { systemTimers } from "@sordini/platform/system";
+import type { ExportedFile } from "./claim-chain.ts";
 import { type CommittedEnd, findCommittedEnds } from "./committed-ends.ts";
 import { type Destination, ExportError } from "./destination.ts";
 import type { Manifest } from "./documents.ts";
 import { Exporter } from "./exporter.ts";
 import { loadFormat } from "./formats/index.ts";
 import { openManifest } from "./manifest.ts";
-import type { ExportedFile } from "./partition-export.ts";
 import { Retries } from "./retries.ts";
 
 export interface ExportOptions {
@@ -55,6 +55,12 @@ export async function exportTopic(given: ExportOptions): Promise<void> {
   const identity = hash("sha256", manifest.id + destination.paths.files).slice(0, 12);
   const group = `${given.groupPrefix}${topic.slice(0, 200)}-${identity}`;
   given.onStart?.(group);
+  if (manifest.version === 1) {
+    given.warn(
+      `${destination.paths.files} keeps the layout and columns of 1.0.0-rc.5, in which Spark and ` +
+        "Trino find no rows. To get directories by the records' dates, export to a new destination.",
+    );
+  }
   const fileFormat = await loadFormat(format, { ...options, version: manifest.version });
   const committed = exitsAtEnd ? await abortable(findCommittedEnds(options), signal) : null;
   const ends = committed && new Map(committed.map(({ partition, end }) => [partition, end]));

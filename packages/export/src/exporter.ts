@@ -1,14 +1,14 @@
 import { abortable, sleep, within } from "@sordini/base";
 import { systemTimers } from "@sordini/platform/system";
 import { ExportError } from "./destination.ts";
-import { positionOfFile } from "./documents.ts";
 import { GroupMember } from "./group-member.ts";
 import { describeSameTopic } from "./manifest.ts";
-import { type ExportedFile, PartitionExport, type PartitionOptions } from "./partition-export.ts";
+import { PartitionExport, type PartitionOptions } from "./partition-export.ts";
 import { Retries } from "./retries.ts";
+import { discardPassed } from "./staged-files.ts";
 
-/** How many files are written at a time. It bounds the memory. */
-const openFilesMax = 4;
+/** How many partitions are exported at a time. It bounds the memory. */
+const runningMax = 4;
 const pollMsMin = 20;
 const pollMsMax = 2_000;
 /** How long an export that is complete waits for partitions whose progress it can commit. */
@@ -24,7 +24,6 @@ export interface ExporterOptions extends Omit<PartitionOptions, "signal"> {
   /** Aborted at the first fatal error, with that error. */
   readonly stop: AbortController;
   readonly signal: AbortSignal;
-  readonly onFile: (file: ExportedFile) => void;
 }
 
 interface Task {
@@ -33,7 +32,7 @@ interface Task {
   hasSwept: boolean;
 }
 
-/** Decides which partitions are exported when. Those that are due get a file each, in rotation. */
+/** Decides which partitions are exported when. Those that are due get a claim each, in rotation. */
 export class Exporter implements AsyncDisposable {
   readonly #options: ExporterOptions;
   readonly #member: GroupMember;
@@ -139,7 +138,7 @@ export class Exporter implements AsyncDisposable {
       ([partition, task]) =>
         !this.#running.has(partition) && task.retries.waitMs === 0 && this.#hasWork(task),
     );
-    for (const [partition, task] of due.slice(0, openFilesMax - this.#running.size)) {
+    for (const [partition, task] of due.slice(0, runningMax - this.#running.size)) {
       this.#tasks.delete(partition);
       this.#tasks.set(partition, task);
       const running = task.retries
@@ -158,29 +157,21 @@ export class Exporter implements AsyncDisposable {
     // The check is part of the attempt, because its success must not hide a failing file.
     if (!work.isChecked) await work.check();
     if (!this.#hasWork(task)) return;
-    const file = await work.exportFile().catch((error: unknown) => {
+    const names = await work.exportRange().catch((error: unknown) => {
       work.isChecked = false;
       throw error;
     });
-    if (file === null) return;
-    this.#options.onFile(file);
-    // The previous owner may have died in this very file, and MinIO lists uploads only by name.
-    if (!task.hasSwept) await this.#sweep(file.name);
+    if (names.length === 0) return;
+    // The previous owner may have died in these very files, and MinIO lists uploads only by name.
+    if (!task.hasSwept) await this.#sweep(names);
     task.hasSwept = true;
   }
 
-  /**
-   * Deletes the staged files that can never be published, because another file has their position.
-   * No age makes it safe to delete others: a frozen exporter could still claim them.
-   */
-  async #sweep(name?: string): Promise<void> {
+  async #sweep(names?: readonly string[]): Promise<void> {
     const { destination, warn } = this.#options;
+    const positionOf = (partition: number) => this.#tasks.get(partition)?.work.chain.position ?? 0;
     try {
-      for (const file of await destination.listStaged(name)) {
-        const position = positionOfFile(file.name);
-        const chain = position && this.#tasks.get(position.partition)?.work.chain;
-        if (chain && position.start < chain.position) await destination.discard(file);
-      }
+      await discardPassed(destination, positionOf, names);
     } catch (error) {
       if (!(error instanceof ExportError)) throw error;
       warn(`Unfinished files may be left, which cost only space: ${error.message}`);

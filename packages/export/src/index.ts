@@ -1,4 +1,4 @@
 export type { FileEncoder, FileFormat } from "./format.ts";
 export { type Destination, ExportError, type StagedFile, type Upload } from "./destination.ts";
 export { type ExportOptions, exportTopic } from "./export-topic.ts";
-export type { ExportedFile } from "./partition-export.ts";
+export type { ExportedFile } from "./claim-chain.ts";

@@ -1,8 +1,9 @@
 import type { Admin } from "@sordini/client";
+import { compareWithLog, isRealTopicId } from "@sordini/client/internal";
 import { type ChainOptions, ClaimChain } from "./claim-chain.ts";
 import { ExportError } from "./destination.ts";
-import { describeSameTopic, startAgainAdvice } from "./manifest.ts";
-import { type StageOptions, stageFile } from "./stage-file.ts";
+import { describeSameTopic, recreatedError, startAgainAdvice } from "./manifest.ts";
+import { type StageOptions, stageRange } from "./stage-range.ts";
 
 /** The size that an offset is assumed to take in a file, until a file has shown it. */
 const guessedOffsetBytes = 200;
@@ -11,14 +12,6 @@ export interface PartitionOptions extends ChainOptions, StageOptions {
   readonly admin: Admin;
   readonly maxDelayMs: number;
   readonly skipsDeleted: boolean;
-  readonly warn: (message: string) => void;
-}
-
-/** A file that this process has published. */
-export interface ExportedFile {
-  readonly name: string;
-  readonly recordCount: number;
-  readonly sizeBytes: number;
 }
 
 /** Exports one partition. Its records wait in the log, and not in memory, until a file is due. */
@@ -51,7 +44,9 @@ export class PartitionExport {
     const { position, last } = this.chain;
     if (this.#end <= position) return false;
     if (Date.now() - this.#waitingSinceMs >= maxDelayMs) return true;
-    const offsetBytes = last?.file ? last.sizeBytes / (last.end - last.start) : guessedOffsetBytes;
+    const offsetBytes = last?.sizeBytes
+      ? last.sizeBytes / (last.end - last.start)
+      : guessedOffsetBytes;
     return (this.#end - position) * offsetBytes >= fileBytes;
   }
 
@@ -61,6 +56,7 @@ export class PartitionExport {
     // The order matters, because another exporter may move on while retention follows it.
     const logStart = await this.#offsetAt("earliest");
     await this.chain.follow();
+    await this.#compareLastRecord();
     const { partition, position, last } = this.chain;
     const endOfEpoch = last?.leaderEpoch ?? -1;
     const epochEnd = endOfEpoch < 0 ? null : await this.#offsetAt({ endOfEpoch });
@@ -79,19 +75,28 @@ export class PartitionExport {
     this.isChecked = true;
   }
 
-  /** Exports the next range. Returns null if it has no records, or another exporter was first. */
-  async exportFile(): Promise<ExportedFile | null> {
+  /** Exports the next range. Returns the names of its files, unless another exporter was first. */
+  async exportRange(): Promise<string[]> {
     const { position } = this.chain;
     await this.chain.follow();
-    if (this.chain.position !== position) return null;
+    if (this.chain.position !== position) return [];
     const end = this.#end;
-    const { recordCount, ...range } = await stageFile(this.chain, this.#options);
+    const range = await stageRange(this.chain, this.#options);
     // An id never returns, so if it is still the same, all records came from this topic.
     await describeSameTopic(this.#options);
+    await this.#compareLastRecord();
     const isOwn = await this.chain.extend(range);
     if (this.chain.position >= end) this.#waitingSinceMs = range.stagedAtMs;
-    if (!isOwn || range.file === null) return null;
-    return { name: range.file.name, recordCount, sizeBytes: range.sizeBytes };
+    return isOwn ? range.files.map(({ name }) => name) : [];
+  }
+
+  /** On a cluster without topic ids, throws unless the log has the last exported record, or had. */
+  async #compareLastRecord(): Promise<void> {
+    const { admin, topic, manifest } = this.#options;
+    const { partition, last } = this.chain;
+    if (isRealTopicId(manifest.topicId) || !last?.lastRecord) return;
+    const found = await compareWithLog(admin, { topic, partition }, last.lastRecord);
+    if (found === "different") throw recreatedError(this.#options);
   }
 
   async #skipTo(end: number): Promise<void> {
@@ -106,7 +111,7 @@ export class PartitionExport {
       );
     }
     const range = { start, end, readFrom: end, leaderEpoch: -1, stagedAtMs: 0, sizeBytes: 0 };
-    if (await this.chain.extend({ ...range, file: null })) warn(loss);
+    if (await this.chain.extend({ ...range, lastRecord: null, files: [] })) warn(loss);
   }
 
   async #offsetAt(at: Parameters<Admin["listOffsets"]>[1]): Promise<number | null> {

@@ -1,4 +1,6 @@
-import { sep } from "node:path";
+import { type FileHandle, open, unlink } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join, sep } from "node:path";
 import { readProcessFile } from "./procfs.ts";
 import { isWindows } from "./supports.ts";
 
@@ -54,3 +56,11 @@ export function withForwardSlashes(path: string): string {
 
 /** A directory in memory that a Linux container can write to even if its root is read-only. */
 export const containerMemoryDirectory = "/dev/shm";
+
+/** Creates a private file that has no name, so that it disappears even if the process is killed. */
+export async function openTemporaryFile(): Promise<FileHandle> {
+  const path = join(tmpdir(), `sordini-${crypto.randomUUID()}`);
+  const file = await open(path, "ax+", 0o600);
+  await unlink(path);
+  return file;
+}

@@ -1,5 +1,5 @@
 import * as s3 from "@aws-sdk/client-s3";
-import { abortable } from "@sordini/base";
+import { abortable, ByteWriter, eachInParallel } from "@sordini/base";
 import { type Destination, ExportError, type StagedFile, type Upload } from "@sordini/export";
 import type { S3Location } from "@sordini/node-ports/object-store/location";
 import { S3Driver } from "@sordini/node-ports/object-store/s3";
@@ -64,32 +64,36 @@ export class BucketDestination implements Destination {
     const created = await this.#send(new s3.CreateMultipartUploadCommand(key));
     const parts: string[] = [];
     const file = { name, id: this.#required(created?.UploadId, "an upload's id"), parts };
-    const part = Buffer.allocUnsafe(partBytes);
-    let filled = 0;
+    let part = new ByteWriter();
     const flush = async (): Promise<void> => {
-      if (filled === 0) return;
+      if (part.length === 0) return;
       const input = { ...key, UploadId: file.id, PartNumber: parts.length + 1 };
-      const command = new s3.UploadPartCommand({ ...input, Body: part.subarray(0, filled) });
-      const output = await this.#send(command, { unless: "NoSuchUpload", sizeBytes: filled });
+      const command = new s3.UploadPartCommand({ ...input, Body: part.written });
+      const output = await this.#send(command, { unless: "NoSuchUpload", sizeBytes: part.length });
       if (output === null) {
         const message = `The upload of ${this.paths.files}/${name} was aborted`;
         throw new ExportError(message, { isTransient: true });
       }
       parts.push(this.#required(output.ETag, "a part's ETag"));
-      filled = 0;
+      part.reset();
     };
     const append = async (chunks: readonly Uint8Array[]): Promise<void> => {
       for (let rest of chunks) {
         while (rest.length > 0) {
-          if (filled === partBytes) await flush();
-          const slice = rest.subarray(0, partBytes - filled);
-          part.set(slice, filled);
-          filled += slice.length;
+          if (part.length === partBytes) await flush();
+          const slice = rest.subarray(0, partBytes - part.length);
+          part.raw(slice);
           rest = rest.subarray(slice.length);
         }
       }
     };
-    return { append, finish: () => flush().then(() => file), cancel: () => this.discard(file) };
+    const finish = async (): Promise<StagedFile> => {
+      await flush();
+      // A range keeps all of its uploads until it is claimed.
+      part = new ByteWriter(0);
+      return file;
+    };
+    return { append, finish, cancel: () => this.discard(file) };
   }
 
   async publish({ name, id, parts = [] }: StagedFile): Promise<boolean> {
@@ -107,16 +111,22 @@ export class BucketDestination implements Destination {
     await this.#send(new s3.AbortMultipartUploadCommand(input), { unless: "NoSuchUpload" });
   }
 
-  async listStaged(name = ""): Promise<StagedFile[]> {
-    const { Bucket, Key: root } = this.#keyOf("files", "");
+  async listStaged(names: readonly string[] = [""]): Promise<StagedFile[]> {
     const files: StagedFile[] = [];
+    await eachInParallel(names, (name) => this.#listUploads(name, files));
+    return files;
+  }
+
+  /** Adds the uploads whose names begin with `name` to `files`. */
+  async #listUploads(name: string, files: StagedFile[]): Promise<void> {
+    const { Bucket, Key: root } = this.#keyOf("files", "");
     for (let position: Partial<s3.ListMultipartUploadsRequest> = {}; ;) {
       const input = { ...position, Bucket, Prefix: root + name };
       const output = await this.#send(new s3.ListMultipartUploadsCommand(input));
       for (const { Key = "", UploadId = "" } of output?.Uploads ?? []) {
         files.push({ name: Key.slice(root.length), id: UploadId });
       }
-      if (output?.IsTruncated !== true) return files;
+      if (output?.IsTruncated !== true) return;
       const { NextKeyMarker: KeyMarker, NextUploadIdMarker: UploadIdMarker } = output;
       const isStuck =
         KeyMarker === position.KeyMarker && UploadIdMarker === position.UploadIdMarker;

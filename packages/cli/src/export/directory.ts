@@ -10,6 +10,7 @@ import { retryWhileBusy } from "@sordini/platform";
 const transientCodes = ["EIO", "ENOSPC", "EDQUOT", "ESTALE", "ETIMEDOUT", "EMFILE", "EAGAIN"];
 
 const staleAfterMs = 3_600_000;
+const appendsToExisting = fs.constants.O_WRONLY | fs.constants.O_APPEND;
 
 interface DirectoryOptions {
   readonly root: string;
@@ -44,23 +45,26 @@ export class DirectoryDestination implements Destination {
     return this.#store(name, text, (from, to) => unless(["EEXIST"], fs.link(from, to)));
   }
 
-  stage(name: string): Promise<Upload> {
+  /** An upload keeps no file open, so one that is abandoned leaks nothing. */
+  async stage(name: string): Promise<Upload> {
     const file = { name, id: randomUUID() };
-    return this.#call(async () => {
-      const handle = await fs.open(this.#pathOf(file), "wx");
-      return {
-        append: (chunks) => this.#call(() => writeAll(handle, chunks)),
-        finish: () =>
-          this.#call(async () => {
-            await handle.sync();
-            await handle.close();
-            // After a power failure, a claim must still find its file and its marker.
-            await syncDirectory(this.#staging);
-            return file;
-          }),
-        cancel: () => handle.close().then(() => this.discard(file)),
-      };
-    });
+    const path = this.#pathOf(file);
+    const use = (action: (handle: fs.FileHandle) => Promise<void>): Promise<void> =>
+      this.#call(async () => {
+        await using handle = await this.#orNull(fs.open(path, appendsToExisting));
+        if (handle === null) throw new Error(`${path} was removed`);
+        await action(handle);
+      });
+    await this.#call(() => fs.writeFile(path, "", { flag: "wx" }));
+    return {
+      append: (chunks) => use((handle) => writeAll(handle, chunks)),
+      finish: async () => {
+        // After a power failure, a claim must still find its file and its marker.
+        await use((handle) => handle.sync().then(() => syncDirectory(this.#staging)));
+        return file;
+      },
+      cancel: () => this.discard(file),
+    };
   }
 
   publish(file: StagedFile): Promise<boolean> {
@@ -159,7 +163,7 @@ export class DirectoryDestination implements Destination {
         : `the directory ${dirname(root)} does not exist. Create or mount it.`;
       throw new ExportError(`Cannot export to ${root}: ${code === "ENOENT" ? missing : message}`, {
         cause,
-        // A plain Error reports a partial write or a removed directory.
+        // A plain Error reports a partial write, or a removed file or directory.
         isTransient: code === undefined ? name === "Error" : transientCodes.includes(code),
       });
     }

@@ -248,7 +248,7 @@ describe("an export stops, with advice that works,", () => {
   test.each([
     ["manifest", { format: "parquet" }, "Use --format parquet"],
     ["manifest", { clusterId: "other" }, "from the cluster other"],
-    ["manifest", { version: 2 }, "a later version"],
+    ["manifest", { version: 3 }, "a later version"],
     ["latest/0", { end: 11 }, "lost the records from offset 10 on"],
     ["latest/0", { end: 11, leaderEpoch: -1 }, "lost the records from offset 10 on"],
   ])("if its %s has %o", async (name, change, message) => {

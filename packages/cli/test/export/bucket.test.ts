@@ -40,7 +40,7 @@ describe("an export", () => {
   test("lists more than a page of uploads", async () => {
     const bucket = new MemoryS3();
     for (let id = 0; id < 1001; id++) bucket.uploads.set(`u${id}`, { key: "p/t/a", parts: [] });
-    expect(await (await open(await urlOf(bucket.handle))).listStaged("a")).toHaveLength(1001);
+    expect(await (await open(await urlOf(bucket.handle))).listStaged(["a"])).toHaveLength(1001);
   });
 
   test("refuses a directory bucket", async () => {

@@ -12,7 +12,13 @@ import { MemoryS3, moveObjects, s3Client, serve, useTestCredentials } from "./s3
 // Stops an exporter at each operation on its destination. A user then moves the files away, and a
 // second exporter, whose files end elsewhere, does the rest.
 
-const batches = [numbered("a", 3), numbered("b", 3), numbered("c", 3)];
+// Each batch has records of two dates, so each claim has two files.
+const batches = ["a", "b", "c"].map((prefix) =>
+  numbered(prefix, 3).map((record, index) => ({
+    ...record,
+    timestampMs: (index % 2) * 86_400_000,
+  })),
+);
 let cluster: Cluster;
 let client: Client;
 let runs = 0;
@@ -91,7 +97,7 @@ async function runExport(
 }
 
 /** Two batches fill a file of this size. */
-const fileBytes = 500;
+const fileBytes = 300;
 
 const stores = [
   { kind: "directory", newStore: directory, fault: "killed" },
@@ -106,7 +112,6 @@ describe.each(stores)("in a $kind", ({ newStore, fault }) => {
     for (let step = 1, isReached = true; isReached; step++) {
       const { to, moved, move, staged } = await newStore();
       let count = 0;
-      const cancels: (() => Promise<unknown>)[] = [];
       const takeOver = async () => {
         await move();
         await runExport(to);
@@ -114,7 +119,6 @@ describe.each(stores)("in a $kind", ({ newStore, fault }) => {
       };
       const around: Around = async (operation, call) => {
         operations.add(operation);
-        if (operation === "cancel") cancels.push(call);
         // Reads change nothing, so the faster tier does not stop at them.
         if (operation === "read" && inject("tier") !== "nightly") return call();
         if (++count >= step && how === "killed") throw new ExportError("killed");
@@ -131,8 +135,6 @@ describe.each(stores)("in a $kind", ({ newStore, fault }) => {
       await takeOver();
       expect(keysIn(moved), `step ${step}`).toEqual(keysOf(...batches));
       expect(staged(), `step ${step}`).toEqual([]);
-      // A killed process closes its files.
-      for (const cancel of cancels) await cancel();
     }
     expect([...operations]).toEqual(expect.arrayContaining(["create", "finish", "publish"]));
   });

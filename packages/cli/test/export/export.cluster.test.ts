@@ -22,7 +22,7 @@ test("each committed record is exported once, also if files are moved away", asy
   expect(result).toMatchObject({ exitCode: 0, stderr: "" });
   expect(result.stdout).toContain("Exported 30 records in 3 files.");
   const files = filesIn(join(lake, "rides"));
-  expect(files[0]).toMatch(/rides.\d{4}-\d\d-\d\d.0000-0000000000000000\.jsonl$/);
+  expect(files[0]).toMatch(/rides.record_date=\d{4}-\d\d-\d\d.0000-0000000000000000\.jsonl$/);
   fs.writeFileSync(join(lake, "plain"), "");
   expect(fs.statSync(files[0] ?? "").mode).toBe(fs.statSync(join(lake, "plain")).mode);
   moveFiles({ from: join(lake, "rides"), to: moved });

@@ -92,7 +92,7 @@ async function readRows(directory: string, format: FaultRun["format"]): Promise<
   }
 }
 
-/** Commits and aborts transactions. After a while, producers alternate between two schemas. */
+/** Commits and aborts records of three dates. After a while, producers alternate between two schemas. */
 async function produce(client: Client, isOver: () => boolean): Promise<Map<string, unknown[]>> {
   const random = new Prng(inject("seed"));
   const committed = new Map<string, unknown[]>();
@@ -103,6 +103,7 @@ async function produce(client: Client, isOver: () => boolean): Promise<Map<strin
     const records = Array.from({ length: 1 + randomBelow(random, 20) }, (_, index) => ({
       key: `${round}.${index}`,
       value: { fare: index, tip: isNew ? round : 0 },
+      timestampMs: randomBelow(random, 3) * 86_400_000,
     }));
     if (isNew) await transaction.sendMany(newRides, records);
     else await transaction.sendMany(oldRides, records);
@@ -144,7 +145,7 @@ async function superviseExporter(run: Supervised): Promise<void> {
     return response;
   };
   const to = store ? `${run.to}?endpoint=${await serve(failing)}` : run.to;
-  const limits = ["--max-delay", "50ms", "--file-size", `${id * 2}kB`];
+  const limits = ["--max-delay", "50ms", "--file-size", `${id}kB`];
   const line = ["export", "rides", "--to", to, "--format", run.format, ...limits];
   while (!isOver()) {
     await using exporter = new Sordini(line, { bootstrap });
