@@ -69,7 +69,7 @@ test.each(Object.entries(plantedBugs))("the seeds notice if %s", async (name, bu
   const search = async (): Promise<void> => {
     for (let seed = 1; seed <= 3_000; seed++) await simulateExport(code, seed);
   };
-  await expect(search()).rejects.toThrow(/to deeply equal|cannot be found/);
+  await expect(search()).rejects.toThrow(/deep-equal|cannot be found/);
 });
 
 /** Loads a copy of the package's modules, which a query in their URLs tells apart. */

@@ -1,10 +1,10 @@
 // Runs exporters of one partition against a destination in memory. A seed decides the order of
 // their calls, which of them fail, who is killed, and when files are moved away or cleaned up.
 
+import assert from "node:assert/strict";
 import { setImmediate } from "node:timers/promises";
 import { ByteWriter, Prng, randomBelow } from "@sordini/base";
 import { deserializeRecords } from "@sordini/client/internal";
-import { expect } from "vitest";
 import type { Destination, StagedFile } from "../src/destination.ts";
 import type { Claim } from "../src/documents.ts";
 import type { FileFormat } from "../src/format.ts";
@@ -88,12 +88,12 @@ class Simulation {
       (text.match(/\d+/g) ?? []).map((offset) => `${offset} ${name.split("/")[0]}`),
     );
     const expected = this.#days.map((day, offset) => `${offset} record_date=1970-01-0${day + 1}`);
-    expect(rows.sort()).toEqual(expected.sort());
-    expect([...this.#staged.values()]).toEqual([]);
-    for (const { reported } of this.#exporters) expect(reported).toEqual([...new Set(reported)]);
+    assert.deepEqual(rows.sort(), expected.sort());
+    assert.deepEqual([...this.#staged.values()], []);
+    for (const { reported } of this.#exporters) assert.deepEqual(reported, [...new Set(reported)]);
     if (this.#hasKilled) return;
     const reported = new Set(this.#exporters.flatMap((exporter) => exporter.reported));
-    expect(reported).toEqual(new Set(files.map(({ name }) => name)));
+    assert.deepEqual(reported, new Set(files.map(({ name }) => name)));
   }
 
   /** Returns false when all exporters have ended. */

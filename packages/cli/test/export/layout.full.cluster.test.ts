@@ -121,7 +121,7 @@ test("an export that 1.0.0-rc.5 began continues in its layout, and stays readabl
 test("without topic ids, the last record tells a recreated topic from a shortened one", async () => {
   const { topic, files, create, toEnd } = await prepare();
   const prototype = Object.getPrototypeOf(client) as Client;
-  const { admin } = prototype;
+  const admin = Reflect.get(prototype, "admin");
   vi.spyOn(prototype, "admin").mockImplementation(function (this: Client) {
     const real = admin.call(this);
     const describeTopics = async (names: string[]) =>
