@@ -48,6 +48,13 @@ const projects = [
     include: [`${testDirectories}/*.cluster.test.ts`, "scripts/docs/*.cluster.test.ts"],
     globalSetup: ["./scripts/tiers/bundle-server.ts"],
   },
+  // These tests start PostgreSQL too, or are skipped. One of them registers a global tracer.
+  {
+    name: "postgres",
+    include: ["examples/*/test/**/*.postgres.test.ts"],
+    globalSetup: ["./scripts/tiers/find-postgres.ts"],
+    isolate: true,
+  },
   // These tests install the packages as users do, and need the npm registry.
   {
     name: "packed",
@@ -59,15 +66,10 @@ const projects = [
   },
 ];
 
-/** These tests need containers, Prometheus or PostgreSQL, so each project is a mode of its own. */
+/** These tests need containers or Prometheus, so each project is a mode of its own. */
 export const externalProjects = [
   { name: "docker", include: ["tools/*/test/**/*.docker.test.ts"], fileParallelism: false },
   { name: "monitoring", include: ["scripts/monitoring/*.test.ts"] },
-  {
-    name: "postgres",
-    include: ["examples/*/test/**/*.postgres.test.ts"],
-    experimental: { viteModuleRunner: false, nodeLoader: false },
-  },
 ];
 
 // `vitest run` runs the quick tier, and `vitest run --mode MODE` selects other tests. Vitest's
@@ -79,9 +81,7 @@ export default defineConfig(({ mode }) => {
   if (mode === "kafka") return kafkaConfig();
   const project = externalProjects.find(({ name }) => name === mode);
   if (project === undefined) {
-    throw new Error(
-      `Unknown mode "${mode}". Use full, nightly, kafka, docker, monitoring or postgres.`,
-    );
+    throw new Error(`Unknown mode "${mode}". Use full, nightly, kafka, docker or monitoring.`);
   }
   // The first run pulls the base images and builds ours.
   const timeouts = { testTimeout: 900_000, hookTimeout: 900_000 };

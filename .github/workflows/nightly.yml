@@ -45,7 +45,7 @@ jobs:
       - if: matrix.part == 'tests' || matrix.part == 'clients'
         run: |
           sudo apt-get update
-          sudo apt-get install --yes --no-install-recommends fish kcat postgresql prometheus zsh
+          sudo apt-get install --yes --no-install-recommends fish kcat pgbouncer postgresql prometheus zsh
       - if: matrix.part == 'tests' || matrix.part == 'chaos' || matrix.part == 'long-run'
         run: |
           conda create --yes --prefix "$RUNNER_TEMP/weed" --override-channels -c conda-forge seaweedfs

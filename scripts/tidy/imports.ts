@@ -346,6 +346,7 @@ const toolEntries = [
   "scripts/mutation/suites.ts",
   "scripts/tiers/build-tarballs.ts",
   "scripts/tiers/bundle-server.ts",
+  "scripts/tiers/find-postgres.ts",
   "scripts/tiers/setup.ts",
   "scripts/slowest-files-reporter.ts",
   "scripts/passed-failed-reporter.ts",

@@ -15,7 +15,6 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npx vitest run --mode nightly" },
     { command: "npm run task fuzz -- --runs 1000000" },
     { command: "npm run task test:monitoring" },
-    { command: "npm run task test:postgres" },
   ],
   "oldest-node": suiteOn("oldest"),
   "newest-node": suiteOn("newest"),

@@ -11,18 +11,31 @@ import type { GroupPartition } from "./ownership.ts";
 import type { GroupSettings } from "./settings.ts";
 
 /**
+ * The key of an internal property of the argument of `startAt`. It has the committed offset if no
+ * member of the SDK has committed it, as after a reset.
+ */
+export const foreignOffset = Symbol.for("sordini.foreignOffset");
+
+interface GroupStart extends GroupPartition {
+  readonly from: StartPosition;
+  readonly foreign?: number | undefined;
+}
+
+/**
  * Replaces the group's start positions with those from the `startAt` option. A partition whose call
  * fails is reported and left out, so that the caller retries it and the others can start.
  */
-export async function applyStartAt<Start extends GroupPartition & { readonly from: StartPosition }>(
+export async function applyStartAt<Start extends GroupStart>(
   context: LeadersContext,
   { startAt, maxProcessingMs }: GroupSettings,
   starts: readonly Start[],
 ): Promise<readonly Start[]> {
   if (startAt === undefined) return starts;
   const { runtime, signal } = context;
-  const call = async ({ topic, topicId, partition }: Start) => {
-    const result = abortable(Promise.resolve(startAt({ topic, topicId, partition })), signal);
+  const call = async ({ topic, topicId, partition, foreign }: Start) => {
+    const internal = foreign !== undefined && { [foreignOffset]: foreign };
+    const stored = startAt({ topic, topicId, partition, ...internal });
+    const result = abortable(Promise.resolve(stored), signal);
     if (await withinDeadline(runtime, result, maxProcessingMs)) return result;
     throw new Error(`it did not return within ${inSeconds(maxProcessingMs)} (maxProcessingMs)`);
   };

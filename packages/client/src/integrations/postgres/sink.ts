@@ -7,9 +7,12 @@ import { maxProcessingMsDefault } from "../../limits.ts";
 import { checkHandler, formatValue, invalid } from "../../options/options.ts";
 import type { ClientApi } from "../../types/client.ts";
 import type { PartitionPosition } from "../../types/consumer.ts";
+import { isTransient } from "./failures.ts";
+import { LastRecords } from "./last-records.ts";
+import { rebuild } from "./rebuild.ts";
+import { storeUntilRefused } from "./refused-records.ts";
 import { findStarts } from "./starts.ts";
 import { StoredOffsets } from "./stored-offsets.ts";
-import { isTransient } from "./transaction.ts";
 import type { PostgresConnection, PostgresSink, PostgresSinkOptions } from "./types.ts";
 
 /**
@@ -32,7 +35,9 @@ export function postgresSink<Db extends PostgresConnection>(
   const offsets = new StoredOffsets({
     pool,
     group: options.group,
-    idleTimeoutMs: Math.min(options.maxProcessingMs ?? maxProcessingMsDefault, 2 ** 31 - 1),
+    maxProcessingMs: options.maxProcessingMs ?? maxProcessingMsDefault,
+    hasCommits: options.autoCommitMs !== false,
+    lastRecords: new LastRecords(client, options.group),
     findStarts: (query) => findStarts(client, options, query),
   });
   const consumer = client.consumer({
@@ -57,11 +62,11 @@ export function postgresSink<Db extends PostgresConnection>(
         topics,
         async (batch, context) => {
           const { topic, partition } = batch;
-          const to = await offsets
-            .store(batch, context.signal, (db, records) =>
-              handler({ ...batch, records }, { ...context, db }),
-            )
-            .catch(retryIfTransient);
+          const to = await storeUntilRefused(batch, context.signal, (part) =>
+            offsets.store(part, context.signal, (db, records) =>
+              handler({ ...part, records }, { ...context, db }),
+            ),
+          ).catch(retryIfTransient);
           failures = 0;
           if (to !== null) await consumer.seek({ topic, partition, to });
         },
@@ -73,6 +78,7 @@ export function postgresSink<Db extends PostgresConnection>(
   };
   return {
     run,
+    rebuild: (topics, clear) => rebuild(client, options, { topics, clear }),
     close: (closeOptions) => consumer.close(closeOptions),
     probe: () => consumer.probe(),
     lag: () => consumer.lag(),

@@ -8,7 +8,7 @@ export interface Start extends TopicPartition {
   readonly offset: number;
 }
 
-/** The partitions that have no row. If the topic has no rows at all, `missing` is null. */
+/** The partitions that need a start. If the topic has no rows at all, `missing` is null. */
 export interface StartQuery {
   readonly topic: string;
   readonly missing: readonly TopicPartition[] | null;

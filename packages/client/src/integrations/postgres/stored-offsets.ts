@@ -1,39 +1,20 @@
 import { partitionName } from "../../cluster/topic-partitions.ts";
 import { NonRetriableError } from "../../errors.ts";
-import type { PartitionRecords } from "../../types/group.ts";
+import { foreignOffset } from "../../group/start-at.ts";
+import { isRefusal, sqlStateOf } from "./failures.ts";
+import type { LastRecords } from "./last-records.ts";
+import { checkResets } from "./resets.ts";
 import type { Start, StartQuery } from "./starts.ts";
-import { lend, permanentSqlState, sqlStateOf, transaction } from "./transaction.ts";
-import type { PostgresConnection, PostgresPool } from "./types.ts";
+import { type Batch, createTable, isThisRow, type Row, type Source } from "./table.ts";
+import { lend } from "./transaction.ts";
+import type { PostgresConnection } from "./types.ts";
+import { type WatchOptions, watchedTransaction } from "./watched-transaction.ts";
 
-// Even with IF NOT EXISTS, the statement needs the CREATE privilege, and fails in a race.
-const createTable = `DO $$ BEGIN
-  IF to_regclass('consumer_offsets') IS NULL THEN
-    PERFORM pg_advisory_xact_lock(hashtext('consumer_offsets'));
-    CREATE TABLE IF NOT EXISTS consumer_offsets (
-      group_id text, topic text, partition integer, next_offset bigint NOT NULL,
-      topic_id text, leader_epoch integer, PRIMARY KEY (group_id, topic, partition)
-    );
-  END IF;
-END $$`;
-const isThisRow = "group_id = $1 AND topic = $2 AND partition = $3";
-
-/** A row of `consumer_offsets`. A null topic id or leader epoch accepts any log. */
-interface Row {
-  readonly partition: number;
-  /** `pg` returns a bigint as a string. */
-  readonly next_offset: string;
-  readonly topic_id: string | null;
-  readonly leader_epoch: number | null;
-}
-
-type Batch = PartitionRecords<{ readonly offset: number }>;
-type Source = Pick<Batch, "topic" | "topicId" | "partition">;
-
-export interface StoredOffsetsOptions<Db extends PostgresConnection> {
-  readonly pool: PostgresPool<Db>;
+export interface StoredOffsetsOptions<Db extends PostgresConnection> extends WatchOptions<Db> {
   readonly group: string;
-  /** How long a frozen process keeps a row locked, unless the connection has its own limit. */
-  readonly idleTimeoutMs: number;
+  /** A sink that commits nothing cannot tell a reset from the commits of an earlier consumer. */
+  readonly hasCommits: boolean;
+  readonly lastRecords: LastRecords;
   readonly findStarts: (query: StartQuery) => Promise<readonly Start[]>;
 }
 
@@ -52,6 +33,11 @@ export class StoredOffsets<Db extends PostgresConnection> {
   /** Returns the offset of the next record to store. Creates the table and the row if needed. */
   async load(source: Source): Promise<{ offset: number; leaderEpoch: number }> {
     const row = await this.#rowOf(source);
+    const { lastRecords } = this.#options;
+    if (lastRecords.appliesTo(source)) {
+      const isReplaced = (db: Db) => lastRecords.isReplaced(db, source, row);
+      if (await watchedTransaction(this.#options, isReplaced)) throw logReplaced(source);
+    }
     const offset = Number(row.next_offset);
     this.#seen.set(partitionName(source), offset);
     return { offset, leaderEpoch: row.leader_epoch ?? -1 };
@@ -62,29 +48,24 @@ export class StoredOffsets<Db extends PostgresConnection> {
    * transaction. Returns null, or the offset to seek to if the database has lost commits, as in a
    * failover to an asynchronous replica. `lost` is aborted when the partition is lost.
    */
-  async store<R extends { readonly offset: number }>(
-    batch: PartitionRecords<R>,
+  async store<R extends Batch["records"][number]>(
+    batch: Batch<R>,
     lost: AbortSignal,
     write: (db: Db, records: readonly R[]) => unknown,
   ): Promise<number | null> {
-    const { pool, group, idleTimeoutMs } = this.#options;
+    const { group, lastRecords } = this.#options;
     const { topic, partition, topicId, leaderEpoch, records, nextOffset } = batch;
     const key = [group, topic, partition];
     const seen = this.#seen.get(partitionName(batch)) ?? 0;
-    const result = await transaction(pool, async (db) => {
-      await db.query("SELECT set_config($1, $2, true) WHERE current_setting($1) = '0'", [
-        "idle_in_transaction_session_timeout",
-        idleTimeoutMs,
-      ]);
+    const result = await watchedTransaction(this.#options, async (db, txid) => {
       // With the lock, an old and a new owner cannot both read the same offset.
-      const { rows } = await db.query(
-        `SELECT *, txid_current()::text AS txid FROM consumer_offsets
-         WHERE ${isThisRow} FOR UPDATE`,
-        key,
-      );
-      const [row] = rows as (Row & { readonly txid: string })[];
+      const lock = `SELECT * FROM consumer_offsets WHERE ${isThisRow} FOR UPDATE`;
+      const [row] = (await db.query(lock, key)).rows as Row[];
       if (row === undefined) return null;
       if (!isSameLog(row, batch)) throw logReplaced(batch);
+      if (lastRecords.isDue(batch, row) && (await lastRecords.isReplaced(db, batch, row))) {
+        throw logReplaced(batch);
+      }
       const stored = Number(row.next_offset);
       // Transactions and compaction leave gaps, so the first record may be above `stored`.
       const unstored = records.filter(({ offset }) => offset >= stored);
@@ -93,9 +74,10 @@ export class StoredOffsets<Db extends PostgresConnection> {
       const updated = await db.query(
         `UPDATE consumer_offsets SET next_offset = $4, topic_id = $5, leader_epoch = $6
          WHERE ${isThisRow} AND txid_current() = $7 RETURNING 1`,
-        [...key, nextOffset, topicId, leaderEpoch, row.txid],
+        [...key, nextOffset, topicId, leaderEpoch, txid],
       );
       if (updated.rows.length === 0) throw transactionEnded(batch);
+      await lastRecords.save(db, batch);
       return nextOffset;
     });
     // Without a result, the database has lost even the row.
@@ -107,61 +89,83 @@ export class StoredOffsets<Db extends PostgresConnection> {
   }
 
   async #rowOf(source: Source): Promise<Row> {
-    const { topic, partition, topicId } = source;
+    const { topic, partition } = source;
     let read = this.#reads.get(topic);
     if (read === undefined) {
       const sources: Source[] = [];
-      read = { sources, rows: this.#readTopic(source, sources) };
+      read = { sources, rows: this.#loadTopic(source, sources) };
       this.#reads.set(topic, read);
       queueMicrotask(() => this.#reads.delete(topic));
     }
-    read.sources.push({ topic, partition, topicId });
+    read.sources.push(source);
     const row = (await read.rows).find((each) => each.partition === partition);
     if (row === undefined) {
       throw new Error(`${partitionName(source)} has no row in consumer_offsets yet. Try again.`);
     }
-    if ((row.topic_id ?? topicId) !== topicId) throw logReplaced(source);
     return row;
+  }
+
+  /** Returns the topic's rows, unless the log of a source was replaced or its commit was moved. */
+  async #loadTopic(first: Source, sources: readonly Source[]): Promise<Row[]> {
+    const { group, hasCommits } = this.#options;
+    try {
+      const rows = await this.#readTopic(first, sources);
+      const byPartition = new Map(rows.map((row) => [row.partition, row]));
+      const starts = sources.flatMap((source) => {
+        const row = byPartition.get(source.partition);
+        if ((row?.topic_id ?? source.topicId) !== source.topicId) throw logReplaced(source);
+        return row === undefined ? [] : { row, foreign: source[foreignOffset] };
+      });
+      if (hasCommits) await checkResets(this.#options, { group, topic: first.topic }, starts);
+      return rows;
+    } catch (cause) {
+      if (cause instanceof NonRetriableError || !isRefusal(cause)) throw cause;
+      const advice =
+        sqlStateOf(cause) === "42501"
+          ? ". Grant the role SELECT, INSERT and UPDATE on that table, or give it a schema of " +
+            "its own at the start of its search_path."
+          : "";
+      const message = `Cannot read or create the table consumer_offsets: ${cause.message}${advice}`;
+      throw new NonRetriableError(message, { cause });
+    }
   }
 
   /** Returns the topic's rows. It stores missing starts, because "latest" moves on. */
   async #readTopic({ topic, topicId }: Source, sources: readonly Source[]): Promise<Row[]> {
-    const { pool, group, findStarts } = this.#options;
+    const { group, findStarts } = this.#options;
     const read = async (db: Db): Promise<Row[]> => {
       const text = "SELECT * FROM consumer_offsets WHERE group_id = $1 AND topic = $2";
       return (await db.query(text, [group, topic])).rows as Row[];
     };
-    try {
-      const rows = await transaction(pool, (db) => db.query(createTable).then(() => read(db)));
-      const known = new Set(rows.map(({ partition }) => partition));
-      const missing = sources.filter(({ partition }) => !known.has(partition));
-      if (missing.length === 0) return rows;
-      const isNew = rows.length === 0 && !missing.some((one) => this.#seen.has(partitionName(one)));
-      const starts = await findStarts({ topic, missing: isNew ? null : missing }).catch(
-        async (error: unknown) => {
-          // Another member may have started since, and the group's commits would then be its own.
-          const needsFrom = error instanceof NonRetriableError;
-          if (needsFrom && (await transaction(pool, read)).length > 0) return [];
-          throw error;
-        },
+    const rows = await watchedTransaction(this.#options, async (db) => {
+      await createTable(db, group);
+      return read(db);
+    });
+    const known = new Set(rows.map(({ partition }) => partition));
+    const missing = sources
+      .filter(({ partition }) => !known.has(partition))
+      .map(({ partition }) => ({ topic, partition }));
+    if (missing.length === 0) return rows;
+    const isNew = rows.length === 0 && !missing.some((one) => this.#seen.has(partitionName(one)));
+    const starts = await findStarts({ topic, missing: isNew ? null : missing }).catch(
+      async (error: unknown) => {
+        // Another member may have started since, and the group's commits would then be its own.
+        const needsFrom = error instanceof NonRetriableError;
+        if (needsFrom && (await watchedTransaction(this.#options, read)).length > 0) return [];
+        throw error;
+      },
+    );
+    return watchedTransaction(this.#options, async (db) => {
+      // Offset 0 is the start of any log, so it needs no topic id.
+      await db.query(
+        `INSERT INTO consumer_offsets (group_id, topic, partition, next_offset, topic_id)
+         SELECT $1, $2, partition, "offset", CASE WHEN "offset" > 0 THEN $3 END
+         FROM json_to_recordset($4) AS starts (partition integer, "offset" bigint)
+         ORDER BY partition ON CONFLICT DO NOTHING`,
+        [group, topic, topicId, JSON.stringify(starts)],
       );
-      return await transaction(pool, async (db) => {
-        // Offset 0 is the start of any log, so it needs no topic id.
-        await db.query(
-          `INSERT INTO consumer_offsets (group_id, topic, partition, next_offset, topic_id)
-           SELECT $1, $2, partition, "offset", CASE WHEN "offset" > 0 THEN $3 END
-           FROM json_to_recordset($4) AS starts (partition integer, "offset" bigint)
-           ORDER BY partition ON CONFLICT DO NOTHING`,
-          [group, topic, topicId, JSON.stringify(starts)],
-        );
-        return read(db);
-      });
-    } catch (cause) {
-      if (!permanentSqlState.test(sqlStateOf(cause))) throw cause;
-      const { message: reason } = cause as Error;
-      const message = `Cannot read or create the table consumer_offsets: ${reason}`;
-      throw new NonRetriableError(message, { cause });
-    }
+      return read(db);
+    });
   }
 }
 
@@ -171,9 +175,10 @@ export class StoredOffsets<Db extends PostgresConnection> {
  */
 function isSameLog(row: Row, { topicId, leaderEpoch, records }: Batch): boolean {
   if ((row.topic_id ?? topicId) !== topicId) return false;
-  if (row.leader_epoch === null || row.leader_epoch === leaderEpoch) return true;
+  const storedEpoch = row.leader_epoch ?? -1;
+  if (storedEpoch === -1 || storedEpoch === leaderEpoch) return true;
   const last = Number(row.next_offset) - 1;
-  const isLater = leaderEpoch > row.leader_epoch;
+  const isLater = leaderEpoch > storedEpoch;
   return records.every(({ offset }) => (isLater ? offset > last : offset < last));
 }
 
@@ -181,7 +186,7 @@ function logReplaced(source: Source): Error {
   return new NonRetriableError(
     `The log of ${partitionName(source)} was replaced by a new topic, a restore or an unclean ` +
       "election. In consumer_offsets, set next_offset to the first new record, and topic_id and " +
-      "leader_epoch to NULL.",
+      "leader_epoch to NULL. To fill your tables from the new log alone, call sink.rebuild.",
   );
 }
 

@@ -1,14 +1,9 @@
 import { NonRetriableError } from "../../errors.ts";
+import { asTransient, isRefusal, sqlStateOf } from "./failures.ts";
 import type { PostgresConnection, PostgresPool } from "./types.ts";
 
 /** PostgreSQL's code for a statement in a transaction in which an earlier statement has failed. */
 const inFailedTransaction = "25P02";
-/** The classes of errors for a refused login, a missing database or schema, and denied access. */
-export const permanentSqlState = /^(28|3D|3F|42)...$/;
-/** The codes for a shutdown, a serialization failure and a deadlock. */
-const transientSqlState = /^(57P0[123]|40001|40P01)$/;
-/** Their codes do not tell them from the errors of a handler's connections to other services. */
-const connectionErrors = new WeakSet<Error>();
 
 /**
  * Runs `work` in a transaction, and returns its result after the commit. It rolls back and rejects
@@ -22,12 +17,11 @@ export async function transaction<Db extends PostgresConnection, T>(
   work: (db: Db) => Promise<T>,
 ): Promise<T> {
   const db = await pool.connect().catch((error: Error) => {
-    if (!pool.ending && !permanentSqlState.test(sqlStateOf(error))) connectionErrors.add(error);
-    throw error;
+    throw pool.ending || isRefusal(error) ? error : asTransient(error);
   });
   // Without a listener, the loss of a connection that is checked out would end the process.
   let connectionError: Error | undefined;
-  const onError = (error: Error): void => void connectionErrors.add((connectionError ??= error));
+  const onError = (error: Error): void => void (connectionError ??= asTransient(error));
   db.on("error", onError);
   let isCommitted = false;
   try {
@@ -48,11 +42,6 @@ export async function transaction<Db extends PostgresConnection, T>(
   }
 }
 
-/** Returns whether a `transaction` that has rejected with this error may succeed unchanged. */
-export function isTransient(error: unknown): error is Error {
-  return connectionErrors.has(error as Error) || transientSqlState.test(sqlStateOf(error));
-}
-
 /** Lets `handler` query only until it returns. Rejects if it has left a query unfinished. */
 export async function lend<Db extends PostgresConnection>(
   db: Db,
@@ -69,9 +58,7 @@ export async function lend<Db extends PostgresConnection>(
     return result;
   };
   try {
-    await handler(
-      new Proxy(db, { get: (_, key) => (key === "query" ? query : Reflect.get(db, key)) }),
-    );
+    await handler(withMethod(db, "query", query));
   } finally {
     hasReturned = true;
   }
@@ -80,16 +67,16 @@ export async function lend<Db extends PostgresConnection>(
   throw notAwaited("The batch was rolled back.");
 }
 
+/** Returns a view of a pool or a connection in which one method is replaced. */
+export function withMethod<T extends object>(target: T, name: keyof T, method: unknown): T {
+  return new Proxy(target, { get: (_, key) => (key === name ? method : Reflect.get(target, key)) });
+}
+
 function notAwaited(outcome: string): Error {
   return new NonRetriableError(
     `A sink's handler returned before one of its queries. ${outcome} ` +
       "Add the missing await, and use for...of instead of forEach.",
   );
-}
-
-/** Returns the code of an error from `pg`, or "" if it has none. */
-export function sqlStateOf(error: unknown): string {
-  return (error as NodeJS.ErrnoException | null)?.code?.toString() ?? "";
 }
 
 function rolledBack(): Error {

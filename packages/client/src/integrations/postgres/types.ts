@@ -28,7 +28,10 @@ export interface PostgresPool<Db extends PostgresConnection = PostgresConnection
 /** Options for `postgresSink`. */
 export interface PostgresSinkOptions<Db extends PostgresConnection = PostgresConnection>
   extends Omit<ConsumerOptions, "group" | "from" | "startAt"> {
-  /** Your pool. The sink uses one connection for each running handler, and never ends the pool. */
+  /**
+   * Your pool, which the sink never ends. It uses one connection for each running handler, and
+   * another to check on a query that takes long.
+   */
   readonly pool: PostgresPool<Db>;
   /** Sinks with the same group share the partitions, and their rows in `consumer_offsets`. */
   readonly group: string;
@@ -56,12 +59,15 @@ export interface PostgresSink<Db>
     Pick<Consumer, "close" | "probe" | "lag" | "pause" | "resume"> {
   /**
    * Like `consumer.runBatches`, but what `handler` writes through `db` is stored exactly once.
-   * Unless you pass `retry`, it retries lost connections, serialization failures and deadlocks
-   * without limit, and rejects with any other error of the handler.
+   * Unless you pass `retry`, it retries lost or silent connections, a read-only server,
+   * serialization failures and deadlocks without limit, and rejects with any other error of the
+   * handler. If PostgreSQL refuses a value, the sink halves the batch until it has stored the
+   * records before the refused one, and adds that record's offset to the error's message.
    *
-   * Rejects with `NonRetriableError` if the stored offsets refer to a log that has been replaced,
-   * if it needs `from`, if records were deleted before it stored them and `outOfRange` is not set,
-   * or if the database refuses the login or access to `consumer_offsets`.
+   * Rejects with `NonRetriableError` if the group's offsets were reset, if the stored offsets refer
+   * to a log that has been replaced, if it needs `from`, if records were deleted before it stored
+   * them and `outOfRange` is not set, or if the database refuses the login or access to
+   * `consumer_offsets`.
    */
   run<const S extends Topic | RegExp>(
     topics: Sources<S>,
@@ -71,4 +77,13 @@ export interface PostgresSink<Db>
     ) => unknown,
     options?: BatchRunOptions,
   ): Promise<void>;
+
+  /**
+   * Calls `clear`, and rewinds the topics' stored offsets in the same transaction. The next `run`
+   * then stores every record that the topics still have, or those from `from` if that is a time or
+   * an offset. While the group has members, it changes nothing and rejects with `NON_EMPTY_GROUP`.
+   *
+   * @example await sink.rebuild("orders", (db) => db.query("TRUNCATE orders"));
+   */
+  rebuild(topics: Sources<Topic>, clear: (db: Db) => unknown): Promise<void>;
 }

@@ -1,4 +1,4 @@
-// `npm run task test:postgres` runs the programs against a real PostgreSQL and a real broker.
+// These tests run the programs against a real PostgreSQL and a real broker.
 
 import { globSync, readFileSync, rmSync, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -12,15 +12,10 @@ import { addToOutbox, publishOutbox } from "../src/outbox.ts";
 import { Fixture } from "./fixture.ts";
 import { PostgresServer, programs } from "./postgres-server.ts";
 
-if (programs === undefined) {
-  process.stderr.write(
-    "SKIPPED: all tests of examples/postgres, because neither pg_config nor the PATH leads to " +
-      "initdb. Install PostgreSQL's server.\n",
-  );
-}
 let server: PostgresServer;
 
 beforeAll(async () => {
+  if (programs === undefined) return undefined;
   server = new PostgresServer();
   await server.start();
   return () => server.close();

@@ -1,36 +1,27 @@
 // These tests call `@sordini/client/postgres` directly, with a real PostgreSQL and a real broker.
 
-import { Client, NonRetriableError, string } from "@sordini/client";
-import { postgresSink, type PostgresSinkOptions, transaction } from "@sordini/client/postgres";
-import { startCluster } from "@sordini/testing";
-import { Client as PgClient, Pool, type PoolClient } from "pg";
-import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { PostgresServer, programs } from "./postgres-server.ts";
-
-let server: PostgresServer;
-let client: Client;
-let pool: Pool;
-/** Each test has its own topic with two partitions, and a group of the same name. */
-let name = "";
+import { NonRetriableError } from "@sordini/client";
+import { transaction } from "@sordini/client/postgres";
+import { Client as PgClient } from "pg";
+import { describe, expect, test } from "vitest";
+import { programs } from "./postgres-server.ts";
+import {
+  client,
+  drain,
+  insert,
+  name,
+  newPool,
+  newSink,
+  pool,
+  send,
+  server,
+  stored,
+  topic,
+  useSinks,
+} from "./sinks.ts";
 
 describe.runIf(programs)("postgresSink", () => {
-  beforeAll(async () => {
-    server = new PostgresServer();
-    await server.start();
-    const cluster = await startCluster({ brokers: 1 });
-    client = new Client(cluster.clientOptions);
-    pool = new Pool({ connectionString: server.url });
-    return async () => {
-      await Promise.all([client.close(), pool.end()]);
-      await Promise.all([cluster.close(), server.close()]);
-    };
-  });
-
-  beforeEach(async () => {
-    name += "t";
-    await client.admin().createTopics([{ name, partitions: 2 }]);
-    await pool.query("DROP SCHEMA public CASCADE; CREATE SCHEMA public; CREATE TABLE t (v text)");
-  });
+  useSinks();
 
   test("creates its table when many sinks start together", async () => {
     await send("a");
@@ -40,8 +31,7 @@ describe.runIf(programs)("postgresSink", () => {
 
   test("needs no CREATE privilege once the table exists, and says so before", async () => {
     await pool.query("CREATE ROLE app LOGIN; GRANT USAGE ON SCHEMA public TO app");
-    const limited = new Pool({ connectionString: server.url.replace("postgres@", "app@") });
-    onTestFinished(() => limited.end());
+    const limited = newPool({ user: "app" });
     await expect(drain({ pool: limited })).rejects.toThrow(/consumer_offsets: permission denied/);
     // This is the table of the example in 1.0.0-rc.4, which had no row for an unread partition.
     await pool.query(`CREATE TABLE consumer_offsets (group_id text, topic text, partition integer,
@@ -53,6 +43,53 @@ describe.runIf(programs)("postgresSink", () => {
     await send("c", 1);
     await drain({ pool: limited });
     expect(await stored()).toBe("bc");
+  });
+
+  test.for(["", "SELECT"])("gives a second team its own table, with grants %j", async (grant) => {
+    await send("a");
+    await drain();
+    const user = await newTeam(grant);
+    await drain({ group: `${name}-b`, pool: newPool({ user }) });
+    await drain({ group: `${name}-b`, pool: newPool({ user }) });
+    expect(await stored()).toBe("aa");
+    expect((await pool.query(`TABLE ${user}.consumer_offsets`)).rowCount).toBe(2);
+  });
+
+  test("finds its table later in the search_path, and never hides it", async () => {
+    await send("a");
+    await drain();
+    await send("b");
+    const user = await newTeam("SELECT");
+    const options = { pool: newPool({ user }), from: "earliest" } as const;
+    await expect(drain(options)).rejects.toThrow("permission denied");
+    await pool.query(`GRANT INSERT, UPDATE ON consumer_offsets TO ${user}`);
+    await drain({ ...options, group: `${name}-b` });
+    await drain(options);
+    expect(await stored()).toBe("aabb");
+  });
+
+  test("names the record with a NUL character, and the advice works", async () => {
+    await send(`${"a".repeat(123)}\0${"b".repeat(376)}`);
+    const message = expect.stringMatching(/record at offset 123 of .*-0: .* next_offset to 124 /);
+    await expect(drain()).rejects.toMatchObject({ code: "22021", message, stack: message });
+    expect(await stored()).toBe("a".repeat(123));
+    await pool.query(`UPDATE consumer_offsets SET next_offset = 124, leader_epoch = NULL
+      WHERE partition = 0`);
+    await drain();
+    expect(await stored()).toBe("a".repeat(123) + "b".repeat(376));
+  });
+
+  test.for([
+    ["NUL in JSON", "\0", (value: string) => `SELECT '${JSON.stringify(value)}'::jsonb`],
+    ["NUL in a query", "\0", (value: string) => `SELECT '${value}'`],
+    ["a constraint", "a", (value: string) => `INSERT INTO t VALUES ('${value}')`],
+  ] as const)("names the record that fails because of %s", async ([, bad, textOf]) => {
+    await pool.query("ALTER TABLE t ADD UNIQUE (v) DEFERRABLE INITIALLY DEFERRED");
+    await send(`abc${bad}de`);
+    const ran = newSink().run(topic(), async ({ records }, { db }) => {
+      for (const { value } of records) await db.query(textOf(value!));
+    });
+    await expect(ran).rejects.toThrow("the record at offset 3 of");
   });
 
   test.for([
@@ -206,12 +243,12 @@ describe.runIf(programs)("postgresSink", () => {
     expect(await stored()).toBe("c");
   });
 
-  // The sink reads only "b", which has offset 1 and leader epoch 0.
+  // The sink reads only "b", which has offset 1 and leader epoch 0. An earlier epoch is thus -2.
   test.for([
     ["next_offset = 3, leader_epoch = 1", ""],
     ["next_offset = 2, leader_epoch = 0", ""],
-    ["next_offset = 1, leader_epoch = -1", "b"],
-    ["next_offset = 2, leader_epoch = -1", "was replaced"],
+    ["next_offset = 1, leader_epoch = -2", "b"],
+    ["next_offset = 2, leader_epoch = -2", "was replaced"],
     ["next_offset = 2, leader_epoch = 1", "was replaced"],
     ["next_offset = 1, topic_id = 'another'", "was replaced"],
   ] as const)("tells a replaced log from a repeat or an election: %s", async ([row, expected]) => {
@@ -235,34 +272,11 @@ describe.runIf(programs)("postgresSink", () => {
   });
 });
 
-type Options = Partial<PostgresSinkOptions<PoolClient>>;
-
-function topic() {
-  return { name, value: string };
-}
-
-function newSink(options: Options = {}) {
-  return postgresSink(client, { pool, group: name, stopAtEnd: true, ...options });
-}
-
-function drain(options: Options = {}): Promise<void> {
-  return newSink(options).run(topic(), insert);
-}
-
-function insert(
-  { records }: { records: readonly { value: string | null }[] },
-  { db }: { db: PoolClient },
-) {
-  return db.query("INSERT INTO t SELECT unnest($1::text[])", [records.map(({ value }) => value)]);
-}
-
-/** Sends one record for each letter. */
-async function send(letters: string, partition = 0): Promise<void> {
-  const records = letters.split("").map((value) => ({ value, partition }));
-  await client.producer().sendMany(name, records);
-}
-
-async function stored(): Promise<string> {
-  const { rows } = await pool.query<{ v: string }>("SELECT v FROM t ORDER BY v");
-  return rows.map(({ v }) => v).join("");
+/** Creates a role with a schema of its own, which comes first in its search_path. */
+async function newTeam(grants: string): Promise<string> {
+  const user = `team_${name}`;
+  await pool.query(`CREATE ROLE ${user} LOGIN; CREATE SCHEMA AUTHORIZATION ${user};
+    GRANT USAGE ON SCHEMA public TO ${user}; GRANT INSERT ON t TO ${user}`);
+  if (grants !== "") await pool.query(`GRANT ${grants} ON consumer_offsets TO ${user}`);
+  return user;
 }
