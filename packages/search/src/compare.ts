@@ -25,6 +25,7 @@ export function equals(a: unknown, b: unknown): boolean | null {
   if (a === null || b === null) return false;
   // As numbers, the postal codes "01234" and "1234" would be equal.
   if (typeof a === "string" && typeof b === "string" && !(timeOf(a) && timeOf(b))) return false;
+  if (isOtherSpelling(a, b) || isOtherSpelling(b, a)) return false;
   if (a instanceof Uint8Array && b instanceof Uint8Array) return Buffer.compare(a, b) === 0;
   const [left, right] = [entriesOf(a), entriesOf(b)];
   if (left === null || right === null || Array.isArray(a) !== Array.isArray(b)) {
@@ -39,6 +40,13 @@ export function equals(a: unknown, b: unknown): boolean | null {
     ([name, item]) => right.has(name) && equals(item, right.get(name)),
   );
   return results.includes(false) ? false : results.includes(null) ? null : true;
+}
+
+/** Text equals a number only in its canonical spelling, because "007" and "1.10" may be codes. */
+function isOtherSpelling(text: unknown, number: unknown): boolean {
+  if (typeof text !== "string" || typeof number === "string") return false;
+  const spelled = numberOf(text);
+  return spelled !== null && String(spelled) !== text && numericOf(number) !== null;
 }
 
 /** It is enough that one item can be compared, because a list may mix types. */
