@@ -1,52 +1,11 @@
 import { Readable } from "node:stream";
 import { gzipSync } from "node:zlib";
-import type { ClientApi, OutgoingRecord } from "@sordini/client";
-import { Command } from "commander";
+import type { ClientApi } from "@sordini/client";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { csvSource } from "../src/load/csv-source.ts";
 import { Input } from "../src/load/input.ts";
-import { jsonSource } from "../src/load/json-source.ts";
-import { type LoadOptions, withLoadOptions } from "../src/load/options.ts";
 import { TopicRules } from "../src/load/topic-rules.ts";
-import { fileOf } from "./support/load.ts";
-
-type Options = Partial<LoadOptions> & { readonly name?: string };
-
-function open(path: string): Promise<Input> {
-  return Input.open(path, () => Readable.from([]), new AbortController().signal);
-}
-
-async function read(contents: readonly (string | Uint8Array)[], given: Options = {}) {
-  const { name = "a.csv" } = given;
-  const inputs = await Promise.all(contents.map((content) => open(fileOf(name, content))));
-  const options = { ...given, input: name.includes("csv") ? "csv" : "json" } as const;
-  const source = await (options.input === "csv" ? csvSource : jsonSource)({
-    inputs,
-    options,
-    isFormatChosen: false,
-    types: { key: null, value: null },
-  });
-  const records: OutgoingRecord[] = [];
-  for (const input of inputs) await source.read(input, (each) => records.push(each));
-  return { records, notes: source.notes };
-}
-
-async function values(content: string | Uint8Array, options?: Options): Promise<unknown[]> {
-  return (await read([content], options)).records.map(({ value }) => value);
-}
-
-/** Returns the JSON that each cell of a column becomes. */
-async function column(cells: readonly string[], options?: Options): Promise<string[]> {
-  const rows = await values(`a;b\n${cells.map((cell) => `${cell};x\n`).join("")}`, options);
-  return rows.map((row) => (row as string).slice('{"a":'.length, -',"b":"x"}'.length));
-}
-
-async function times(cells: readonly string[], options?: Options): Promise<string[]> {
-  const content = `at;b\n${cells.map((cell) => `${cell};x\n`).join("")}`;
-  const { records } = await read([content], { ...options, timeField: "at" });
-  return records.map(({ timestampMs }) => new Date(timestampMs as number).toISOString());
-}
+import { column, flags, type Options, read, times, values } from "./support/sources.ts";
 
 describe("CSV", () => {
   const clean = "city,fare,day\nZürich,12.50,2027-01-04\nOslo,1234.00,2027-01-13\n";
@@ -83,7 +42,7 @@ describe("CSV", () => {
     "9007199254740993",
     "0.12345678901234567891",
     "10.100.200.123",
-    "N/A",
+    "unknown",
   ])("%s keeps its column as text", async (cell) =>
     expect(await column(["7", cell])).toEqual(['"7"', `"${cell}"`]),
   );
@@ -133,12 +92,6 @@ describe("CSV", () => {
     expect(await values("a,b\nNA,NA\n1,2")).toHaveLength(2);
     expect(await values('a,b\r1,"x\ny"\r')).toEqual(['{"a":1,"b":"x\\ny"}']);
     expect(await values("a,b\tc\nx,y\tz", { name: "csv.tsv" })).toEqual(['{"a,b":"x,y","c":"z"}']);
-  });
-
-  test("says that a row of totals is a record", async () => {
-    const { records, notes } = await read(["a,b\nx,1\nTotal,1"]);
-    expect(records).toHaveLength(2);
-    expect(notes[0]).toContain("line 3 looks like totals");
   });
 
   test("says which lines it skipped", async () => {
@@ -191,13 +144,10 @@ describe("CSV", () => {
     ["a,b\n1,2,3\n4,5,6\n", "line 2 has 3 cells"],
     ['a,b\n1,2\n"x,3\n', "line 3 has a quote that is never closed"],
     ['a,b\n1,2\n"x"y",3\n', "line 3 has a quote inside a quoted cell"],
-    ["a,a\n1,2\n", 'line 1 has "a" twice'],
-    ["", "has no header row"],
-    ["a,b\n,%\nx,1\ny,2", "Remove a row of units"],
+    ["a,b\n,%\nx,1\ny,2", "If it has units, add --header-line 2 and --columns"],
     ['a, b\n1, "x"', "line 2 has a space before a quoted cell"],
     ["a,b\n1,2\n\ufeffa,b\n", "line 3 repeats the header"],
     ["partition,offset,timestamp,key,value,headers,key_format,value_format", "produce -i jsonl"],
-    ["a,,c\n1,2,3\n", "line 2, column 2: the header on line 1 has no name"],
     ["a,b\n1,2\na,b\n", "line 3 repeats the header"],
   ])("%j is refused", (content, message) => expect(values(content)).rejects.toThrow(message));
 
@@ -229,7 +179,7 @@ describe("times", () => {
     "1799854200000",
     "1799854200000000",
   ])("%s is understood", async (cell) => {
-    expect(await times([cell], { timeZone: "America/New_York" })).toEqual([
+    expect(await times([cell], flags("--time-zone America/New_York"))).toEqual([
       "2027-01-13T15:30:00.000Z",
     ]);
   });
@@ -246,13 +196,10 @@ describe("times", () => {
   );
 
   test("--time-zone applies without a time field, and must name a zone", async () => {
-    const zone = { timeZone: "Europe/Berlin" };
+    const zone = flags("--time-zone Europe/Berlin");
     expect(await column(["2026-01-05 08:00"], zone)).toEqual(['"2026-01-05T08:00:00+01:00"']);
     await expect(column(["05.01.26 08:00"], zone)).rejects.toThrow("--time-zone has no effect");
-    const parse = (name: string) =>
-      withLoadOptions(new Command().exitOverride().configureOutput({ writeErr: () => {} }))
-        .parse(["--time-zone", name], { from: "user" })
-        .opts<LoadOptions>().timeZone;
+    const parse = (name: string) => flags(`--time-zone ${name}`).timeZone?.get("");
     expect(["+0530", "UTC-5", "utc"].map(parse)).toEqual(["+05:30", "-05:00", "UTC"]);
     for (const name of ["EST", "UTC+25", "Europe/Pariss"]) {
       expect(() => parse(name)).toThrow("Expected a zone");
@@ -260,15 +207,15 @@ describe("times", () => {
   });
 
   test("a time of day needs a zone in which it occurred exactly once", async () => {
-    const zone = { timeZone: "America/New_York" };
-    await expect(times(["2026-03-08 01:30"])).rejects.toThrow("Add --time-zone");
+    const zone = flags("--time-zone America/New_York");
+    await expect(times(["2026-03-08 01:30"])).rejects.toThrow("--time-zone UTC");
     await expect(times(["2026-03-08 02:30"], zone)).rejects.toThrow("does not exist");
-    await expect(times(["2026-11-01 01:30"], zone)).rejects.toThrow("-04:00 or -05:00");
+    await expect(times(["2026-11-01 01:30"], zone)).rejects.toThrow("occurred twice");
     expect(await times(["2026-03-08 01:30", "2026-03-08 03:30"], zone)).toEqual([
       "2026-03-08T06:30:00.000Z",
       "2026-03-08T07:30:00.000Z",
     ]);
-    expect(await times(["2026-03-08 05:30"], { timeZone: "+05:30" })).toEqual([
+    expect(await times(["2026-03-08 05:30"], flags("--time-zone +05:30"))).toEqual([
       "2026-03-08T00:00:00.000Z",
     ]);
   });

@@ -135,7 +135,7 @@ describe("a load", () => {
 describe("the topic's schema", () => {
   const csv =
     "ID;Zip Code;fare;at;paid;tags\n" +
-    '9007199254740993;12345;1.234,50;13.01.2020 10:00;yes;["a"]\n7;;0,1;1578909600;0;[]\n';
+    '9007199254740993;12345;1.234,50;13.01.2020 10:00;yes;["a"]\n7;;0,1;1578909600000;0;[]\n';
   const load = (topic: string, content = csv) =>
     run(["produce", topic, fileOf("a.csv", content), "--time-zone", "UTC", "--key-field", "id"]);
 
@@ -151,10 +151,10 @@ describe("the topic's schema", () => {
     }).map(([name, type]) => ({ name, type }));
     await register(`${topic}-value`, "avsc", { type: "record", name: "Ride", fields });
     await register(`${topic}-key`, "avsc", '"long"');
-    expect((await load(topic, `${csv}8;;0,123;1578909600;0;[]\n`)).stderr).toMatch(
+    expect((await load(topic, `${csv}8;;0,123;1578909600000;0;[]\n`)).stderr).toMatch(
       /line 4 .* at field "fare"/,
     );
-    expect((await load(topic, `${csv}x;;1;1578909600;0;[]\n`)).stderr).toContain(
+    expect((await load(topic, `${csv}x;;1;1578909600000;0;[]\n`)).stderr).toContain(
       'line 4, column "ID": "x" is not a number',
     );
     expect((await load(topic)).stderr).toContain(
@@ -184,7 +184,7 @@ describe("the topic's schema", () => {
       '9007199254740993 {"id":9007199254740993,"zip_code":"12345","fare":1234.50,' +
         '"at":"2020-01-13T10:00:00Z","paid":true,"tags":["a"]}\n' +
         '7 {"id":7,"zip_code":null,"fare":0.1,' +
-        '"at":"2020-01-13T10:00:00Z","paid":false,"tags":[]}\n',
+        '"at":"2020-01-13T10:00:00.000Z","paid":false,"tags":[]}\n',
     );
   });
 

@@ -16,6 +16,8 @@ export class TextError extends Error {
 export interface DecodeOptions {
   /** Replaces invalid bytes, for input of which only ASCII parts are used, such as a PEM file. */
   readonly isLossy?: boolean;
+  /** The encoding of input without a byte order mark, such as windows-1252 (default: UTF-8). */
+  readonly encoding?: string | undefined;
 }
 
 /**
@@ -116,8 +118,11 @@ function withPath(error: unknown, path: string): Error {
 
 type Decode = (bytes: Uint8Array, options: { readonly stream: boolean }) => string;
 
-function decoderFor(start: Uint8Array, name: string, { isLossy = false }: DecodeOptions): Decode {
-  const decoder = new TextDecoder(getBOMEncoding(start) ?? "utf-8", { fatal: !isLossy });
+function decoderFor(start: Uint8Array, name: string, given: DecodeOptions): Decode {
+  const { isLossy = false, encoding } = given;
+  // Only Node's decoder has the encodings of Chinese, Japanese and Korean.
+  const Decoder = encoding === undefined ? TextDecoder : globalThis.TextDecoder;
+  const decoder = new Decoder(getBOMEncoding(start) ?? encoding ?? "utf-8", { fatal: !isLossy });
   let lines = 0;
   return (bytes, options) => {
     try {
@@ -131,7 +136,7 @@ function decoderFor(start: Uint8Array, name: string, { isLossy = false }: Decode
       if (!(error instanceof TypeError)) throw error;
     }
     const where = lines === 0 ? "" : ` after line ${lines}`;
-    throw new TextError(`${name} is not UTF-8 text${where}. Save it as UTF-8.`);
+    throw new TextError(`${name} is not ${encoding ?? "UTF-8"} text${where}. Save it as UTF-8.`);
   };
 }
 

@@ -34,6 +34,7 @@ interface Options extends LoadOptions {
 
 const examples = [
   "sordini produce rides rides.csv.gz --key-field rider --time-field requested_at",
+  "sordini produce trips trips.csv --register-schema",
   "sordini produce orders orders.json --key-field customer.id",
   "echo 'SFO:{\"delay\":12}' | sordini produce flights -k : -H source=tower -v",
   "sordini produce flights --fixed-key SFO < delays.txt",
@@ -151,6 +152,16 @@ const formatsOfOptions: readonly (readonly [keyof Options, string, readonly Inpu
   ["timeField", "--time-field", ["csv", "json"]],
   ["timeZone", "--time-zone", ["csv", "json"]],
   ["dateOrder", "--date-order", ["csv", "json"]],
+  ["timeUnit", "--time-unit", ["csv", "json"]],
+  ["clockChange", "--clock-change", ["csv", "json"]],
+  ["encoding", "--encoding", ["csv", "json"]],
+  ["registerSchema", "--register-schema", ["csv", "json"]],
+  ["items", "--items", ["json"]],
+  ["columns", "--columns", ["csv"]],
+  ["types", "--types", ["csv"]],
+  ["null", "--null", ["csv"]],
+  ["totals", "--totals", ["csv"]],
+  ["badRows", "--bad-rows", ["csv"]],
   ["decimalMark", "--decimal-mark", ["csv"]],
   ["separator", "--separator", ["csv"]],
   ["headerLine", "--header-line", ["csv"]],
@@ -169,8 +180,12 @@ function checkFormatOptions(command: Command, options: Options): void {
   if (input === "jsonl" && fixedKey !== undefined) {
     command.error("error: --fixed-key is for text input and cannot be used with -i jsonl");
   }
-  if (input === "json" && !options.timeField && (options.timeZone ?? options.dateOrder)) {
-    command.error("error: with JSON, --time-zone and --date-order need --time-field");
+  const { timeField, timeZone, timeUnit, dateOrder } = options;
+  if (input === "json" && !timeField && (timeZone ?? timeUnit ?? dateOrder)) {
+    command.error("error: with JSON, --time-zone, --time-unit and --date-order need --time-field");
+  }
+  if (input === "json" && timeZone?.keys().some((name) => name !== "" && name !== timeField)) {
+    command.error("error: with JSON, --time-zone applies only to --time-field");
   }
   for (const [name, flag, formats] of formatsOfOptions) {
     if (options[name] === undefined || formats.includes(input)) continue;

@@ -1,9 +1,18 @@
 // Finds the table in a CSV file: its separator, its header and its rows.
-import { decodeTextStream } from "@sordini/platform/text";
 import Papa from "papaparse";
 import { UserError } from "../errors.ts";
 import { counted, inBytes } from "../output/amounts.ts";
 import { lineBytesMax } from "../records/lines.ts";
+import {
+  checkIsHeader,
+  isFigure,
+  isFilled,
+  isPadded,
+  namesAboveFigures,
+  titlesMax,
+  uniqueNames,
+  widthOf,
+} from "./header.ts";
 import { countOf, type Input, shown } from "./input.ts";
 import type { LoadOptions } from "./options.ts";
 
@@ -21,11 +30,16 @@ export interface Row {
 export interface Table extends Dialect {
   readonly input: Input;
   readonly options: LoadOptions;
+  /** Its line is 0 if the file has no header. */
   readonly header: Row;
   /** The lines above the header, which are skipped. */
   readonly preamble: string;
-  /** The names of the columns, without the empty ones that trailing separators make. */
+  /** The line that follows the preamble. */
+  readonly firstLine: number;
+  /** The names of the columns, also of those that have none in the header. */
   readonly names: readonly string[];
+  /** The number of columns without the unnamed ones that trailing separators make. */
+  readonly width: number;
   /** The numbers of cells that a row may have, which differ by trailing separators. */
   readonly widths: readonly number[];
   /** Whether the header has spaces around its names, which then are not part of any cell. */
@@ -34,41 +48,58 @@ export interface Table extends Dialect {
 
 const delimiters = [",", ";", "\t", "|"];
 const sampleLength = 256 * 1024;
-const titlesMax = 10;
+const cellsMax = 100_000;
+export const skipAdvice = "To leave out such rows, add --bad-rows skip.";
 
-/** Reads the start of a file. Throws a UserError if its separator or its header is in doubt. */
-export async function tableOf(input: Input, options: LoadOptions): Promise<Table> {
-  const sample = await sampleOf(input, options.headerLine ?? titlesMax);
+/**
+ * Reads the start of a file, and returns null if it is empty. Throws a UserError if its separator
+ * or its header is in doubt. `fields` are the names in the topic's schema.
+ */
+export async function tableOf(
+  input: Input,
+  options: LoadOptions,
+  fields: readonly string[],
+): Promise<Table | null> {
+  const headerLine = options.headerLine ?? (options.columns && 0);
+  const sample = await sampleOf(input, options);
+  if (sample.length < sampleLength && !isFilled(sample)) return null;
   const newline = newlineOf(sample);
   // No text has the character NUL.
   const quoteChar = options.quoting === "none" ? "\0" : '"';
   const declared = /^"?sep=(.)"?[\r\n]/i.exec(sample)?.[1];
   const known =
     options.separator ?? declared ?? (/\.tsv(?:\.gz)?$/i.test(input.name) ? "\t" : null);
-  const firstLine = options.headerLine ?? (declared === undefined ? 1 : 2);
+  const firstLine = headerLine || (declared === undefined ? 1 : 2);
   const text = sample.slice(linesAbove(firstLine).length);
   const readings = (known === null ? delimiters : [known]).map((delimiter) => {
-    const { rows } = parseRows(text, { delimiter, newline, quoteChar }, firstLine);
-    return readingOf(rows.slice(0, 100), delimiter, options.headerLine === undefined);
+    const { rows, wideLine } = parseRows(text, { delimiter, newline, quoteChar }, firstLine);
+    return { ...readingOf(rows.slice(0, 100), delimiter, headerLine === undefined), wideLine };
   });
-  const { delimiter, header, below } = choose(readings, input);
-  if (header === undefined) {
-    throw new UserError(`${input.name} has no header row, or a quote in it is never closed`);
+  const { delimiter, header: first, below, wideLine } = choose(readings, input);
+  if (first === undefined) {
+    if (wideLine !== undefined) throw wideError(input, wideLine);
+    throw new UserError(
+      `${input.name} has no header row, or a quote in it is never closed. ` +
+        "If the file quotes no cells, add --quoting none.",
+    );
   }
-  if (options.headerLine === undefined) checkIsHeader(header, below, input);
-  const names = namesOf(header, input);
-  const widths = [names.length, header.cells.length, (below[0] ?? header).cells.length];
-  const preamble = linesAbove(header.line);
-  const dialect: Dialect = { delimiter, newline, quoteChar };
+  if (headerLine === undefined) checkIsHeader(first, { input, below, fields });
+  else if (options.headerLine === undefined) checkIsData(first, below, input);
+  const header = headerLine === 0 ? { line: 0, cells: first.cells.map(() => "") } : first;
+  const width = options.columns?.length ?? (widthOf(header) || header.cells.length);
   return {
-    ...dialect,
+    delimiter,
+    newline,
+    quoteChar,
     input,
     options,
     header,
-    preamble,
-    names,
-    widths,
-    isPadded: isPadded(header),
+    preamble: linesAbove(first.line),
+    firstLine: first.line,
+    names: options.columns ?? uniqueNames(header.cells),
+    width,
+    widths: [width, first.cells.length, (below[0] ?? first).cells.length],
+    isPadded: headerLine !== 0 && isPadded(header),
   };
 
   function linesAbove(line: number): string {
@@ -76,10 +107,18 @@ export async function tableOf(input: Input, options: LoadOptions): Promise<Table
   }
 }
 
-async function sampleOf(input: Input, linesMin: number): Promise<string> {
+/** Stops if `--columns` would turn a header into a record. */
+function checkIsData(first: Row, below: readonly Row[], input: Input): void {
+  if (first.cells.some(isFigure) || namesAboveFigures(first, below) === 0) return;
+  const advice = `To replace a header, add --header-line ${first.line}. For data, add --header-line 0.`;
+  throw input.errorAt(first.line, `has words above numbers. ${advice}`);
+}
+
+async function sampleOf(input: Input, { headerLine, encoding }: LoadOptions): Promise<string> {
+  const linesMin = headerLine || titlesMax;
   let sample = "";
   let lines = 0;
-  for await (const text of decodeTextStream(input.bytes(), input.name)) {
+  for await (const text of input.text(encoding)) {
     sample += text;
     lines += countOf("\n", text) || countOf("\r", text);
     if (sample.length >= (lines > linesMin ? sampleLength : lineBytesMax)) return sample;
@@ -117,14 +156,11 @@ function readingOf(rows: readonly Row[], delimiter: string, allowsTitles: boolea
 }
 
 /** The guess of papaparse is not used, because titles and decimal commas mislead it. */
-function choose(readings: readonly Reading[], input: Input): Reading {
+function choose<R extends Reading>(readings: readonly R[], input: Input): R {
   const rank = ({ flaws }: Reading) => flaws.map(Number).join("");
-  const [best, next] = readings.toSorted((a, b) => rank(a).localeCompare(rank(b))) as [
-    Reading,
-    Reading?,
-  ];
+  const [best, next] = readings.toSorted((a, b) => rank(a).localeCompare(rank(b))) as [R, R?];
   const { header, titles, below } = best;
-  if (!best.isTable || header === undefined) return readings[0] as Reading;
+  if (!best.isTable || header === undefined) return readings[0] as R;
   if (next !== undefined && rank(next) === rank(best)) {
     const [one, other] = [best, next].map(flagOf);
     throw input.errorAt(header.line, `has two possible separators. Add ${one} or ${other}.`);
@@ -144,86 +180,41 @@ function flagOf({ delimiter }: Reading): string {
   return `--separator '${delimiter.replace("\t", "\\t")}'`;
 }
 
-/** Stops at signs that `header` is data or a title. `--header-line` overrides them. */
-function checkIsHeader(header: Row, below: readonly Row[], input: Input): void {
-  const override = `add --header-line ${header.line}`;
-  if (/^partition,offset,timestamp,key,.*key_format,value_format$/s.test(header.cells.join())) {
-    const advice = "To copy or correct records, use `consume -o jsonl` and `produce -i jsonl`";
-    const problem = "is the header of `consume -o csv`, from which records cannot be restored";
-    throw input.errorAt(header.line, `${problem}. ${advice}. To load plain rows, ${override}.`);
-  }
-  const shapeOf = (cell = "") => cell.trim().replaceAll(/^[+-]|[\d.,]+/g, "");
-  const figure = header.cells.find(
-    (cell, at) =>
-      isFigure(cell) &&
-      below.slice(0, 1).every(({ cells }) => shapeOf(cells[at]) === shapeOf(cell)),
-  );
-  // Pandas numbers its columns, and leaves the name of its index empty.
-  if (figure !== undefined && header.cells[0] !== "") {
-    const advice = `Add a row that names the columns. If this one does, ${override}.`;
-    throw input.errorAt(header.line, `looks like data, because it has ${shown(figure)}. ${advice}`);
-  }
-  for (const [index, row] of below.slice(0, titlesMax).entries()) {
-    if (row.cells.some(isFigure)) return;
-    const isSetOff = row.line > (below[index - 1] ?? header).line + 1 && widthOf(row) > 1;
-    const isBelowProse = index === 0 && isPadded(header) && !isPadded(row);
-    const count = namesAboveFigures(row, below.slice(index + 1));
-    const mayBeUnits = index === 0 && below.length > 2 && (count > 1 || row.cells[0] === "");
-    if (count === 0 || !(isSetOff || isBelowProse || mayBeUnits)) continue;
-    const advice = `If it has names, add --header-line ${row.line}. If it is data, ${override}.`;
-    throw input.errorAt(row.line, `has words above numbers. ${advice} Remove a row of units.`);
-  }
-}
-
-/** Counts the columns that have a word in `row`, and only numbers or dates below it. */
-function namesAboveFigures(row: Row, below: readonly Row[]): number {
-  return row.cells.filter((cell, at) => {
-    const column = below.map(({ cells }) => cells[at] ?? "").filter(isFilled);
-    // A row of units leaves its first cell empty, and may have signs such as % or -.
-    const isText = row.cells[0] === "" ? isFilled(cell) : /\p{L}/u.test(cell);
-    const isWord = isText && !/^\W*(?:n\/?a|nan|null|none)\s*$/i.test(cell);
-    return isWord && column.length > 0 && column.every((each) => /^\W*\d[\d\W_TZ]*$/.test(each));
-  }).length;
-}
-
-/** Whether a cell is a date, or a number other than a year. */
-function isFigure(cell: string): boolean {
-  return /^(?!(?:19|20)\d\d$)[+-]?\d[\d.,:/ TZ+-]*$/.test(cell.trim());
-}
-
-function namesOf(header: Row, input: Input): string[] {
-  const names = header.cells.slice(0, widthOf(header)).map((cell) => cell.trim());
-  // R and pandas leave the name of their index empty.
-  if (names[0] === "") names[0] = "column1";
-  const seen = new Set<string>();
-  for (const name of names.filter(isFilled)) {
-    if (seen.has(name)) throw input.errorAt(header.line, `has ${shown(name)} twice. Rename one.`);
-    seen.add(name);
-  }
-  return names;
-}
-
-/** Yields the rows below the header, without the empty ones. Throws for a malformed row. */
-export async function* rowGroups(table: Table): AsyncGenerator<readonly Row[], void> {
-  const { input, newline, header } = table;
+/**
+ * Yields the rows below the header, without the empty ones. Throws for a malformed row, unless
+ * `--bad-rows` lets it pass the row's line to `onSkip`.
+ */
+export async function* rowGroups(
+  table: Table,
+  onSkip: (line: number) => void,
+): AsyncGenerator<readonly Row[], void> {
+  const { input, newline, header, options } = table;
   const advice = 'Write " as "" in quoted cells. If the file quotes no cells, add --quoting none.';
   let pending = "";
   let parseAt = 0;
-  let line = header.line;
+  let line = table.firstLine;
   const parse = (): Row[] => {
     const parsed = parseRows(pending, table, line);
     if (parsed.badQuoteLine !== undefined) {
       throw input.errorAt(parsed.badQuoteLine, `has a quote inside a quoted cell. ${advice}`);
     }
+    if (parsed.wideLine !== undefined) throw wideError(input, parsed.wideLine);
     pending = pending.slice(parsed.length);
     // Waiting for twice the text keeps the work for a long row linear.
-    parseAt = 2 * pending.length;
+    parseAt = pending.length + Math.min(pending.length, 16 * sampleLength);
     line = parsed.nextLine;
-    for (const row of parsed.rows) checkRow(row, table);
-    return parsed.rows.filter((row) => row.line > header.line);
+    return parsed.rows.filter((row) => {
+      checkQuotes(row, table);
+      if (row.line === header.line) return false;
+      const problem = fitRow(row, table);
+      if (problem === null) return true;
+      if (options.badRows !== "skip") throw input.errorAt(row.line, problem);
+      onSkip(row.line);
+      return false;
+    });
   };
   let skipped = 0;
-  for await (const text of decodeTextStream(input.bytes(), input.name)) {
+  for await (const text of input.text(options.encoding)) {
     pending += text.slice(Math.max(0, table.preamble.length - skipped));
     skipped += text.length;
     if (pending.length < Math.min(parseAt, lineBytesMax)) continue;
@@ -236,27 +227,41 @@ export async function* rowGroups(table: Table): AsyncGenerator<readonly Row[], v
   if (pending !== "") throw input.errorAt(line, `has a quote that is never closed. ${advice}`);
 }
 
-function checkRow(row: Row, table: Table): void {
-  const { input, names, widths, header, delimiter, newline } = table;
-  const { cells, line } = row;
+/** Pads and trims a row as the table requires. Returns why it does not fit, or else null. */
+function fitRow({ cells, line }: Row, table: Table): string | null {
+  const { names, width, widths, header, delimiter, options } = table;
+  while (options.badRows === "pad" && cells.length < width) cells.push("");
+  const hasExtras = cells.length > names.length && cells.slice(names.length).some(isFilled);
+  const isShort = cells.length < width;
+  if (isShort || hasExtras || !(widths.includes(cells.length) || options.badRows === "pad")) {
+    const expected = options.columns
+      ? `--columns has ${width} names`
+      : `${header.line > 0 ? "the header on " : ""}line ${table.firstLine} has ${width}`;
+    let advice = `To ${isShort ? "fill" : "fit"} such rows with empty cells, add --bad-rows pad.`;
+    if (hasExtras) advice = `Quote cells that contain ${shown(delimiter)}.`;
+    const isEarly = line <= table.firstLine + titlesMax;
+    const flags =
+      " If the header or separator is wrong, see --header-line, --columns, --separator.";
+    const size = counted(cells.length, "cell");
+    return `has ${size}, but ${expected}. ${advice} ${skipAdvice}${isEarly ? flags : ""}`;
+  }
+  if (table.isPadded) for (const [at, cell] of cells.entries()) cells[at] = cell.trim();
+  const written = header.line === 0 ? (options.columns ?? []) : header.cells;
+  // The header of a second file may start with a byte order mark.
+  const isName = (name: string, at: number) =>
+    (cells[at] ?? "") === name.trim() || cells[at]?.[0] === "\ufeff";
+  if (width < 2 || written.length === 0 || !written.every(isName)) return null;
+  if (line > table.firstLine) return `repeats the header. ${skipAdvice}`;
+  return `has the names of the columns. Add --header-line ${line}.`;
+}
+
+function checkQuotes({ cells, line }: Row, table: Table): void {
+  const { input, names, delimiter, newline } = table;
   if (table.isPadded && table.options.quoting !== "none") {
     if (cells.some((cell) => /^\s+"/.test(cell))) {
-      throw input.errorAt(line, "has a space before a quoted cell. Remove such spaces.");
+      const advice = "Remove such spaces, or add --quoting none to keep the quotes as text.";
+      throw input.errorAt(line, `has a space before a quoted cell. ${advice}`);
     }
-  }
-  if (line === header.line) return;
-  if (cells.length < names.length || !widths.includes(cells.length)) throw raggedError(row, table);
-  for (let index = 0; index < cells.length; index++) {
-    if (table.isPadded) cells[index] = (cells[index] as string).trim();
-    if (names[index] || !isFilled(cells[index] as string)) continue;
-    if (index >= header.cells.length) throw raggedError(row, table);
-    const problem = `the header on line ${header.line} has no name for this column`;
-    throw input.errorAt(line, `, column ${index + 1}: ${problem}. Name it, or add --header-line.`);
-  }
-  // The header of a second file may start with a byte order mark.
-  const isName = (name: string, at: number) => cells[at] === name || cells[at]?.[0] === "\ufeff";
-  if (names.length > 1 && names.every(isName)) {
-    throw input.errorAt(line, "repeats the header. Remove it, or load each part as a file.");
   }
   // Many TSV files do not quote, so a quote in one row and another further down can join rows.
   if (delimiter !== "\t" || table.options.quoting || !cells.some((cell) => cell.includes(newline)))
@@ -268,19 +273,37 @@ function checkRow(row: Row, table: Table): void {
   }
 }
 
-function raggedError({ cells, line }: Row, { input, header, names, delimiter }: Table): UserError {
-  const size = counted(cells.length, "cell");
-  const problem = `has ${size}, but the header on line ${header.line} has ${names.length}.`;
-  const quote = cells.length > names.length ? ` Quote cells that contain ${shown(delimiter)}.` : "";
-  const flags = " If that is the wrong header or separator, add --header-line or --separator.";
-  return input.errorAt(line, problem + quote + (line <= header.line + titlesMax ? flags : ""));
+function wideError(input: Input, line: number): UserError {
+  return input.errorAt(line, `has more than ${cellsMax} cells. Is it the right file or separator?`);
+}
+
+/** Returns where a row has its last allowed cell, which papaparse would find only in memory. */
+function overflowIn(text: string, { delimiter, newline, quoteChar }: Dialect): number | undefined {
+  if (text.length < cellsMax || countOf(delimiter, text) < cellsMax) return undefined;
+  let cells = 1;
+  let isCellStart = true;
+  for (let at = 0; at < text.length; at++) {
+    const character = text[at];
+    if (isCellStart && character === quoteChar) {
+      // A doubled quote continues the cell, just as if another quoted cell started there.
+      at = text.indexOf(quoteChar, at + 1);
+      if (at < 0) return undefined;
+      continue;
+    }
+    isCellStart = character === delimiter || character === newline;
+    if (character === newline) cells = 1;
+    else if (isCellStart && ++cells > cellsMax) return at;
+  }
+  return undefined;
 }
 
 /** Parses the complete rows of `text`, which take up `length` characters. It omits empty rows. */
 function parseRows(text: string, dialect: Dialect, firstLine: number) {
   const { delimiter, newline, quoteChar } = dialect;
   const parser = new Papa.Parser({ delimiter, newline, quoteChar });
-  const { data, errors, meta } = parser.parse(text, 0, true) as Papa.ParseResult<string[]>;
+  const overflow = overflowIn(text, dialect);
+  const start = text.slice(0, overflow);
+  const { data, errors, meta } = parser.parse(start, 0, true) as Papa.ParseResult<string[]>;
   const hasQuotes = text.includes(quoteChar);
   const rows: Row[] = [];
   let line = firstLine;
@@ -294,18 +317,6 @@ function parseRows(text: string, dialect: Dialect, firstLine: number) {
     line++;
     if (hasQuotes) for (const cell of cells) line += countOf(newline, cell);
   }
-  return { rows, nextLine: line, length: meta.cursor, badQuoteLine };
-}
-
-function isFilled(cell: string): boolean {
-  return cell.trim() !== "";
-}
-
-/** Returns the number of cells without the empty ones at the end. */
-function widthOf(row: Row | undefined): number {
-  return (row?.cells.findLastIndex(isFilled) ?? -1) + 1;
-}
-
-function isPadded({ cells }: Row): boolean {
-  return cells.some((cell) => cell !== cell.trim());
+  const wideLine = overflow === undefined ? undefined : line;
+  return { rows, nextLine: line, length: meta.cursor, badQuoteLine, wideLine };
 }

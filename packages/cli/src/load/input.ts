@@ -3,6 +3,7 @@ import { type FileHandle, open, stat } from "node:fs/promises";
 import { addAbortSignal, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { bounded } from "@sordini/base";
+import { decodeTextStream, TextError } from "@sordini/platform/text";
 import { UserError } from "../errors.ts";
 import { printable } from "../output/printable.ts";
 import { isGzip } from "../records/lines.ts";
@@ -52,17 +53,37 @@ export class Input implements AsyncDisposable {
     const handle = this.#copy ?? (await open(this.name));
     try {
       const { buffer: start } = await handle.read(Buffer.alloc(4), 0, 4, 0);
-      const blocks = this.#blocks(handle);
+      if (!isGzip(start)) return yield* this.#blocks(handle);
+      const gunzip = createGunzip({ chunkSize: blockBytes });
       // The iteration reports the errors of the pipeline.
-      yield* isGzip(start)
-        ? pipeline(blocks, createGunzip({ chunkSize: blockBytes }), () => {})
-        : blocks;
+      yield* pipeline(this.#blocks(handle), gunzip, () => {});
+      // Node stops at the zeros with which tapes and tar pad a file, whatever follows them.
+      for await (const rest of this.#blocks(handle, gunzip.bytesWritten)) {
+        if (rest.every((byte) => byte === 0)) continue;
+        throw new UserError(
+          `${this.name} has more data after the end of gzip at byte ${gunzip.bytesWritten}. ` +
+            "If several files were joined, load each of them.",
+        );
+      }
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException;
       if (typeof code !== "string" || !code.startsWith("Z_")) throw error;
       throw new UserError(`${this.name} is a truncated or corrupt gzip file: ${message}`);
     } finally {
       if (this.#copy === null) await handle.close();
+    }
+  }
+
+  /** Yields the content as text. Without an `encoding`, it must be UTF-8 or start with a mark. */
+  async *text(encoding: string | undefined): AsyncGenerator<string, void> {
+    try {
+      yield* decodeTextStream(this.bytes(), this.name, { encoding });
+    } catch (error) {
+      if (!(error instanceof TextError)) throw error;
+      throw new UserError(
+        `${error.message} Or name its encoding, such as --encoding windows-1252 for Excel in ` +
+          "Western languages. Others are windows-1250, windows-1251, shift_jis and utf-16le.",
+      );
     }
   }
 
@@ -75,8 +96,8 @@ export class Input implements AsyncDisposable {
     await this.#copy?.close();
   }
 
-  async *#blocks(handle: FileHandle): AsyncGenerator<Uint8Array, void> {
-    for (let position = 0; ;) {
+  async *#blocks(handle: FileHandle, start = 0): AsyncGenerator<Uint8Array, void> {
+    for (let position = start; ;) {
       this.#stop.throwIfAborted();
       const block = Buffer.allocUnsafe(blockBytes);
       const { bytesRead } = await handle.read(block, 0, blockBytes, position);

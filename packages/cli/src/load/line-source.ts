@@ -9,7 +9,6 @@ import type { Source, SourceOptions, Visitor } from "./source.ts";
 /** Returns the source for `-i text` and `-i jsonl`, which has nothing to decide. */
 export function lineSource(parse: LineParser, { isFormatChosen }: SourceOptions): Source {
   return {
-    notes: [],
     async read(input: Input, visit: Visitor) {
       let number = 0;
       for await (const lines of lineGroups(input.bytes())) {

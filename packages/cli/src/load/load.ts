@@ -6,18 +6,22 @@ import { messageOf, UserError } from "../errors.ts";
 import { barOf } from "../moves/progress.ts";
 import { counted, inBytes, inTime } from "../output/amounts.ts";
 import { ByteSink } from "../output/byte-sink.ts";
+import { printable } from "../output/printable.ts";
 import { ProgressLine } from "../output/progress-line.ts";
 import { lineParser } from "../records/line-formats.ts";
 import { stopGraceMs } from "../records/produce-lines.ts";
 import { recordEncoding } from "../serdes/encode.ts";
 import { interruptible } from "../waiting/signals.ts";
+import { FoundSchema } from "./found-schema.ts";
 import { Input } from "./input.ts";
+import { lastValuesOf } from "./last-values.ts";
 import { lineSource } from "./line-source.ts";
 import type { LoadOptions } from "./options.ts";
 import { ChunkSender } from "./sender.ts";
 import type { Source, SourceOptions } from "./source.ts";
 import { Spool, temporaryFile } from "./spool.ts";
 import { TopicRules } from "./topic-rules.ts";
+import { declaredTimesOf, Registration } from "./value-schema.ts";
 
 export interface LoadRequest {
   readonly client: ClientApi;
@@ -55,13 +59,14 @@ export async function load(context: Context, request: LoadRequest): Promise<void
       await using file = await temporaryFile();
       const spool = new Spool(file);
       const checking = { ...request, context, progress, print, spool, stop };
-      const { count, ends, isCompacted } = await check(checking);
+      const { count, ends, isCompacted, registration } = await check(checking);
       const output = options.verbose === true ? new ByteSink(context.stdout) : null;
       sender = new ChunkSender({ ...request, isCompacted, output, stop }, ends, options.resume);
       // An interrupted load finishes its chunk if it can, so that nothing is left in doubt.
       const giveUp = () => void producer.close({ timeoutMs: 0 });
       stop.addEventListener("abort", () => setTimeout(giveUp, stopGraceMs).unref());
       for await (const chunk of spool.chunks()) {
+        registration?.complete(chunk);
         await sender.send(chunk);
         const left = count - sender.stored;
         progress.update(() => `${barOf(left, count)} sending`);
@@ -91,7 +96,8 @@ async function check(checking: Checking) {
   const { keyField, resume, compression } = options;
   // An unknown topic fails before its schemas are looked up, and before a pipe is consumed.
   await producer.ready(topic, { signal: stop });
-  const { encode, types } = await recordEncoding({ client, topic, options, signal: stop });
+  const ends = await endsOf(checking);
+  const { encode, registration, schema } = await encodingOf(checking, ends);
   await using files = new AsyncDisposableStack();
   const inputs: Input[] = [];
   let activity = "reading";
@@ -101,12 +107,7 @@ async function check(checking: Checking) {
     input.onProgress = (at) =>
       progress.update(() => `${barOf(input.sizeBytes - at, input.sizeBytes)} ${activity} ${file}`);
   }
-  const source = await sourceOf({ ...checking, inputs, types });
-  source.notes.forEach(print);
-  const ends: number[] = [];
-  for (const { partition, offset } of await client.admin().listOffsets([topic], "latest")) {
-    ends[partition] = offset ?? 0;
-  }
+  const source = await sourceOf({ ...checking, ...schema, inputs });
   const target = { topic, partitionCount: ends.length, compression, nowMs: context.now };
   const rules = await TopicRules.of(client, target);
   const skipped = resume?.count ?? 0;
@@ -114,6 +115,7 @@ async function check(checking: Checking) {
   let keyless = 0;
   activity = "checking";
   for (const input of inputs) {
+    const countBefore = count;
     await source.read(input, (plain, line) => {
       if (++count <= skipped) return;
       if (plain.key === null) keyless++;
@@ -126,6 +128,8 @@ async function check(checking: Checking) {
       }
       spool.add(record);
     });
+    if (count === countBefore)
+      print(`${printable(input.name)}: skipped, because it has no records`);
   }
   if (skipped > count) {
     throw new UserError(
@@ -138,7 +142,60 @@ async function check(checking: Checking) {
     const records = counted(keyless, "record");
     print(`warning: the key field is empty in ${records}, which will have no key`);
   }
-  return { count, ends, isCompacted: rules.isCompacted };
+  if (registration !== null && count > skipped) print(await registration.register(client, topic));
+  // A resumed load searches from the ends, which may have moved while the files were checked.
+  return { count, ends: await endsOf(checking), isCompacted: rules.isCompacted, registration };
+}
+
+async function endsOf({ client, topic }: LoadRequest): Promise<number[]> {
+  const ends: number[] = [];
+  for (const { partition, offset } of await client.admin().listOffsets([topic], "latest")) {
+    ends[partition] = offset ?? 0;
+  }
+  return ends;
+}
+
+/** Finds out which types the topic has, and how its records are encoded. */
+async function encodingOf(checking: Checking, ends: readonly number[]) {
+  const { client, topic, options, print, stop } = checking;
+  const encoding = await recordEncoding({ client, topic, options, signal: stop });
+  const { types, valueSchema } = encoding;
+  const found = valueSchema === null ? null : FoundSchema.of(valueSchema);
+  let registration: Registration | null = null;
+  if (options.registerSchema && (valueSchema === null || found !== null)) {
+    registration = new Registration(found ?? new FoundSchema());
+  } else if (options.registerSchema) {
+    print(`${topic}-value has a schema that no load has found, which is used as it is`);
+  }
+  const isCompared = valueSchema === null && (options.input === "csv" || registration !== null);
+  const last = isCompared ? await lastValuesOf(client, { topic, ends, stop }) : undefined;
+  if (last === null) {
+    print("warning: the types were not compared with earlier records, because that needs Read");
+  } else if (last?.hasJson && registration !== null) {
+    print(
+      "warning: the topic's earlier records stay plain JSON, " +
+        "and its consumers need a JSON Schema deserializer for the new ones",
+    );
+  }
+  const encode = (record: OutgoingRecord): OutgoingRecord => {
+    if (registration !== null) return registration.encode(encoding.encodeKey(record));
+    try {
+      return encoding.encode(record);
+    } catch (error) {
+      const refusal = /^has a value that schema \d+ refuses.*(?= \(to write)/.exec(
+        messageOf(error),
+      );
+      if (found === null || refusal === null) throw error;
+      throw new UserError(`${refusal[0]}. To widen the schema, add --register-schema.`);
+    }
+  };
+  const schema = {
+    types,
+    isSchemaFound: found !== null || registration !== null,
+    declaredTimeAt: await declaredTimesOf(client, valueSchema),
+    lastValues: last?.fields ?? new Map<string, unknown[]>(),
+  };
+  return { encode, registration, schema };
 }
 
 async function sourceOf(source: Checking & SourceOptions): Promise<Source> {

@@ -2,15 +2,15 @@ import type { OutgoingRecord } from "@sordini/client";
 import type { FieldType } from "@sordini/schemas/typed";
 import { UserError } from "../errors.ts";
 import { type Input, shown } from "./input.ts";
+import type { LastValues } from "./last-values.ts";
 import type { LoadOptions } from "./options.ts";
+import type { DeclaredTime } from "./value-schema.ts";
 
 /** Takes a record that is not yet encoded with its schema, and the line on which it starts. */
 export type Visitor = (record: OutgoingRecord, line: number) => void;
 
 /** Reads the records of files in one format. */
 export interface Source {
-  /** What was decided about the files, as lines for the user. */
-  readonly notes: readonly string[];
   /** Visits the records of a file. */
   read(input: Input, visit: Visitor): Promise<void>;
 }
@@ -22,18 +22,34 @@ export interface SourceOptions {
   readonly isFormatChosen: boolean;
   /** The types in the topic's schemas, or null for a side without a schema. */
   readonly types: Readonly<Record<"key" | "value", FieldType | null>>;
+  /** Whether the value schema is, or will be, the one that `--register-schema` maintains. */
+  readonly isSchemaFound: boolean;
+  readonly declaredTimeAt: (path: readonly string[]) => DeclaredTime | undefined;
+  /** The fields of the topic's last records, if it has no schema. */
+  readonly lastValues: LastValues["fields"];
+  /** Tells the user what was decided about the files. */
+  readonly print: (line: string) => void;
 }
 
 /** Finds a name as it is spelled, or else the only one that differs in case and separators. */
 export function findName(wanted: string, names: readonly string[]): string | undefined {
-  if (names.includes(wanted)) return wanted;
+  return names.includes(wanted) ? wanted : nameFinder(names)(wanted);
+}
+
+/** Does the same as `findName`, in constant time for each name. */
+export function nameFinder(names: readonly string[]): (wanted: string) => string | undefined {
   const plain = (name: string) =>
     name
       .normalize()
       .replaceAll(/[\s_-]/g, "")
       .toLowerCase();
-  const similar = names.filter((name) => plain(name) === plain(wanted));
-  return similar.length === 1 ? similar[0] : undefined;
+  const exact = new Set(names);
+  const byPlain = Map.groupBy(names, plain);
+  return (wanted) => {
+    if (exact.has(wanted)) return wanted;
+    const similar = byPlain.get(plain(wanted));
+    return similar?.length === 1 ? similar[0] : undefined;
+  };
 }
 
 /** Lists names for a message. */

@@ -1,9 +1,11 @@
-// Reads dates and times as people write them. Luxon knows the spellings of dates and the zones. It
-// is too slow to call for every row, so its results are cached by day.
+// Reads dates and times as people write them. Luxon knows the spellings of dates. It is too slow to
+// call for every row, so its results are cached by day.
 import { BoundedMap } from "@sordini/base";
-import { DateTime, FixedOffsetZone, IANAZone, type Zone } from "luxon";
+import { DateTime } from "luxon";
 import { UserError } from "../errors.ts";
+import { CellError } from "./cells.ts";
 import { type Cell, shown } from "./input.ts";
+import { type TimeUnit, type UnitSources, UnixColumn, unixTime, unixToIso } from "./unix-times.ts";
 
 export type DateOrder = "dmy" | "mdy";
 
@@ -21,8 +23,7 @@ export interface Time {
 /** The ISO date that a text means in each order, or null if it is invalid in that order. */
 type Readings = Readonly<Record<DateOrder, string | null>>;
 
-const dayMs = 86_400_000;
-const cachedDaysMax = 50_000;
+export const cachedDaysMax = 50_000;
 
 const isoTime = /^\d{4}-\d\d-\d\dT(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,9})?Z$/;
 const clockPattern = String.raw`(\d\d?):([0-5]\d)(?::([0-5]\d)(?:[.,](\d{1,9}))?)?\s?([AP]M)?`;
@@ -33,10 +34,12 @@ const dateAndClock = new RegExp(
   "i",
 );
 
-/** Seconds, milliseconds, microseconds or nanoseconds since 1970, as they are from 2001 to 2286. */
-const unixTime = /^([1-9]\d{9})((?:\d{3}){0,3})(?:\.(\d{1,9}))?$/;
-/** A date and an hour without separators, which is as long as a Unix time. */
-const dateAndHour = /^(?:19|20)\d\d(?:0[1-9]|1[0-2])[0-3]\d[0-2]\d$/;
+/** How all cells of a column are read. */
+export interface DateSpelling {
+  readonly order: DateOrder;
+  /** The unit of Unix times, or null if numbers are not such times. */
+  readonly unit: TimeUnit | null;
+}
 
 /** The dates of one column, which share their order of day and month. */
 export class DateColumn {
@@ -48,65 +51,52 @@ export class DateColumn {
   hasMisfit = false;
   /** Whether a cell has a time of day. */
   hasClock = false;
+  /** The first time of day without an offset, and the first date without a time of day. */
+  localTime: Cell | null = null;
+  bareDate: Cell | null = null;
+  readonly unix: UnixColumn;
   readonly #isDeclared: boolean;
-  #hasUnixTimes = false;
   readonly #days = new BoundedMap<string, Readings>(cachedDaysMax);
   /** The time field is read twice for each row: for the value, and for the timestamp. */
   #last: { readonly text: string; readonly time: Time } | null = null;
 
   /** Only a column that is declared to have times may have Unix times, 20270131 or 2027.1.31. */
-  constructor({ isDeclared }: { readonly isDeclared: boolean }) {
+  constructor({ isDeclared, units }: { readonly isDeclared: boolean; units: UnitSources }) {
     this.#isDeclared = isDeclared;
+    this.unix = new UnixColumn(units);
   }
 
   observe(cell: Cell): void {
-    if (this.hasMisfit && !this.#isDeclared) return;
-    this.#hasUnixTimes ||=
-      this.#isDeclared && unixTime.test(cell.text) && !dateAndHour.test(cell.text);
-    const parts = this.#split(cell.text);
+    if (this.#isDeclared ? this.unix.observe(cell) : this.hasMisfit) return;
+    const parts = split(cell.text);
     const { dmy = null, mdy = null } = parts === null ? {} : this.#readings(parts.date);
     if (parts?.clock) this.hasClock = true;
+    if (parts?.offset === null && (dmy ?? mdy) !== null) {
+      if (parts.clock === null) this.bareDate ??= cell;
+      else this.localTime ??= cell;
+    }
     if (dmy === null && mdy === null) this.hasMisfit = true;
     else if (dmy === null || mdy === null) this.order ??= dmy === null ? "mdy" : "dmy";
     else if (dmy !== mdy) this.ambiguous ??= cell;
   }
 
   /** Throws a UserError if the text is not a date. */
-  read(text: string, order: DateOrder): Time {
-    if (this.#last?.text !== text) this.#last = { text, time: this.#read(text, order) };
+  read(text: string, spelling: DateSpelling): Time {
+    if (this.#last?.text !== text) this.#last = { text, time: this.#read(text, spelling) };
     return this.#last.time;
   }
 
-  #read(text: string, order: DateOrder): Time {
-    const parts = this.#split(text);
+  #read(text: string, { order, unit }: DateSpelling): Time {
+    const parts = split(unit !== null && unixTime.test(text) ? unixToIso(text, unit) : text);
     const readings = parts && this.#readings(parts.date);
     const date = readings?.[order];
     if (parts && date) return date === parts.date ? parts : { ...parts, date };
-    let problem =
-      "is not a valid date or time, such as 2027-01-31T14:30Z, 31 Jan 2027 or 1801405800";
-    if (readings?.dmy || readings?.mdy) problem = `is not in the order ${order}`;
-    else if (/^\w\w?[ ./-]\w+[ ./-]\d\d\b/.test(text)) problem = "needs a year with four digits";
-    throw new UserError(`${shown(text)} ${problem}`);
-  }
-
-  /** The date of the result is still as it was written. */
-  #split(text: string): Time | null {
-    if (isoTime.test(text))
-      return { date: text.slice(0, 10), clock: text.slice(11, -1), offset: "Z", instant: text };
-    if (this.#hasUnixTimes && unixTime.test(text)) return this.#split(unixToIso(text));
-    const match = dateAndClock.exec(
-      text.replace(/^(\d{4})(\d\d)(\d\dT\d\d)(\d\d)/, "$1-$2-$3:$4:"),
-    );
-    if (match === null) return null;
-    const [, date = "", hours, minutes, seconds = "00", fraction, half, utc, ...shift] = match;
-    if (hours === undefined) return { date, clock: null, offset: null };
-    let hour = Number(hours);
-    if (hour > (half ? 12 : 23)) return null;
-    if (half) hour = (hour % 12) + (half.toUpperCase() === "PM" ? 12 : 0);
-    const paddedHour = String(hour).padStart(2, "0");
-    const clock = `${paddedHour}:${minutes}:${seconds}${fraction ? `.${fraction}` : ""}`;
-    const offset = shift[0] ? `${shift[0]}:${shift[1] ?? "00"}` : utc && "Z";
-    return { date, clock, offset: offset === "+00:00" ? "Z" : (offset ?? null) };
+    const refuse = (problem: string) => new UserError(`${shown(text)} ${problem}`);
+    if (/^\w\w?[ ./-]\w+[ ./-]\d\d\b/.test(text)) throw refuse("needs a year with four digits");
+    const invalid = "is not a valid date or time, such as 2027-01-31T14:30Z or 31 Jan 2027";
+    if (unixTime.test(text)) throw refuse(`${invalid}. For seconds since 1970, add --time-unit s.`);
+    const problem = (readings?.dmy ?? readings?.mdy) ? `is not in the order ${order}` : invalid;
+    throw new CellError(`${shown(text)} ${problem}`);
   }
 
   #readings(text: string): Readings {
@@ -120,10 +110,21 @@ export class DateColumn {
   }
 }
 
-function unixToIso(text: string): string {
-  const [, seconds, digits = "", decimals = ""] = unixTime.exec(text) ?? [];
-  const fraction = (digits + decimals).slice(0, 9);
-  return new Date(Number(seconds) * 1000).toISOString().replace(".000", fraction && `.${fraction}`);
+/** The date of the result is still as it was written. */
+function split(text: string): Time | null {
+  if (isoTime.test(text))
+    return { date: text.slice(0, 10), clock: text.slice(11, -1), offset: "Z", instant: text };
+  const match = dateAndClock.exec(text.replace(/^(\d{4})(\d\d)(\d\dT\d\d)(\d\d)/, "$1-$2-$3:$4:"));
+  if (match === null) return null;
+  const [, date = "", hours, minutes, seconds = "00", fraction, half, utc, ...shift] = match;
+  if (hours === undefined) return { date, clock: null, offset: null };
+  let hour = Number(hours);
+  if (hour > (half ? 12 : 23)) return null;
+  if (half) hour = (hour % 12) + (half.toUpperCase() === "PM" ? 12 : 0);
+  const paddedHour = String(hour).padStart(2, "0");
+  const clock = `${paddedHour}:${minutes}:${seconds}${fraction ? `.${fraction}` : ""}`;
+  const offset = shift[0] ? `${shift[0]}:${shift[1] ?? "00"}` : utc && "Z";
+  return { date, clock, offset: offset === "+00:00" ? "Z" : (offset ?? null) };
 }
 
 function readDate(text: string, isDeclared: boolean): Readings {
@@ -143,66 +144,4 @@ function readDate(text: string, isDeclared: boolean): Readings {
   if (/^\d{4}/.test(words)) return inEitherOrder(read("yyyy M d", "yyyyMMdd"));
   if (/^\d+ \d+ \d+$/.test(words)) return { dmy: read("d M yyyy"), mdy: read("M d yyyy") };
   return inEitherOrder(read("d MMM yyyy", "d MMMM yyyy", "MMM d yyyy", "MMMM d yyyy"));
-}
-
-/** Gives times without an offset that of `--time-zone`. */
-export class TimeZone {
-  readonly isChosen: boolean;
-  readonly #zone: Zone;
-  /** The offsets, in minutes, that are in use around each date. */
-  readonly #offsets = new BoundedMap<string, readonly number[]>(cachedDaysMax);
-
-  constructor(name: string | undefined) {
-    this.isChosen = name !== undefined;
-    this.#zone = IANAZone.create(name ?? "UTC");
-  }
-
-  /** Returns the instant in ISO 8601. Throws a UserError unless the time means exactly one. */
-  instantOf({ date, clock, offset, instant }: Time): string {
-    if (instant !== undefined) return instant;
-    const local = `${date}T${clock ?? "00:00:00"}`;
-    if (offset !== null) return local + offset;
-    const zone = this.#zone;
-    if (!this.isChosen) {
-      if (clock === null) return `${local}Z`;
-      throw new UserError(
-        `${local} has no time zone. ` +
-          `Add --time-zone, as in --time-zone UTC or --time-zone America/New_York.`,
-      );
-    }
-    const around = this.#offsetsAround(date);
-    const fits = (minutes: number) =>
-      zone.offset(Date.parse(`${local}Z`) - minutes * 60_000) === minutes;
-    const offsets = around.length === 1 ? around : around.filter(fits);
-    // A day starts only once, even if the clocks change at midnight.
-    if (offsets.length === 1 || clock === null) return local + offsetText(offsets[0] ?? around[0]);
-    if (offsets.length === 0) {
-      throw new UserError(
-        `${local} does not exist in ${zone.name}, where the clocks skipped it. ` +
-          `Is that the file's zone?`,
-      );
-    }
-    const choices = offsets.map(offsetText).join(" or ");
-    throw new UserError(
-      `${local} occurred twice in ${zone.name}, when the clocks went back. ` +
-        `Add the offset to the time: ${choices}.`,
-    );
-  }
-
-  #offsetsAround(date: string): readonly number[] {
-    const zone = this.#zone;
-    let offsets = this.#offsets.get(date);
-    if (offsets === undefined) {
-      const startMs = Date.parse(date);
-      offsets = [...new Set([zone.offset(startMs - dayMs), zone.offset(startMs + 2 * dayMs)])];
-      this.#offsets.set(date, offsets);
-    }
-    return offsets;
-  }
-}
-
-function offsetText(minutes = 0): string {
-  return minutes === 0
-    ? "Z"
-    : FixedOffsetZone.instance(Math.round(minutes)).formatOffset(0, "short");
 }

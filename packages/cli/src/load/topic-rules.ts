@@ -80,10 +80,12 @@ export class TopicRules {
     const content = Buffer.concat(parts.map((part) => Buffer.from(part ?? "")));
     const sizeBytes = nodeCompression.compress(compression, content).length + overheadBytes;
     if (sizeBytes <= this.#bytesMax) return;
+    const wouldFit =
+      nodeCompression.compress("zstd", content).length + overheadBytes <= this.#bytesMax;
     throw new UserError(
       `makes a record of ${inBytes(sizeBytes)}, ` +
         `but the topic's max.message.bytes is ${this.#bytesMax}. ` +
-        `Raise it with \`sordini topic alter\`, or use --compression.`,
+        `Raise it with \`sordini topic alter\`${wouldFit ? ", or add --compression zstd" : ""}.`,
     );
   }
 
@@ -133,7 +135,8 @@ export class TopicRules {
     this.#oldestMs = Math.min(this.#oldestMs, timestampMs);
     const aheadMs = timestampMs - this.#target.nowMs();
     let problem: string;
-    if (timestampMs < 0) problem = "a timestamp cannot be before 1970";
+    if (timestampMs < 0)
+      problem = "a timestamp cannot be before 1970. Load it without --time-field.";
     else if (this.#settings.get("message.timestamp.type") === "LogAppendTime") return;
     else if (aheadMs > this.#aheadMsMax)
       problem = "that is further ahead than the topic's message.timestamp.after.max.ms allows";

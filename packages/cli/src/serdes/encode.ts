@@ -1,5 +1,6 @@
 import { type Command, InvalidArgumentError } from "commander";
 import type { ClientApi, OutgoingRecord, RecordSide, SordiniError } from "@sordini/client";
+import type { Schema } from "@sordini/model/schemas";
 import type { FieldType } from "@sordini/schemas/typed";
 import { schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
 import { codecOf } from "@sordini/schemas/record-codecs";
@@ -68,6 +69,8 @@ export interface RecordEncoding {
   readonly encode: Encoder;
   /** The types in the schemas, or null for a side without a schema. */
   readonly types: Readonly<Record<RecordSide, FieldType | null>>;
+  readonly encodeKey: Encoder;
+  readonly valueSchema: Schema | null;
 }
 
 /** Fetches the schemas of the keys and the values. */
@@ -77,12 +80,15 @@ export async function recordEncoding(encoding: Encoding): Promise<RecordEncoding
   return {
     encode: (record) => value.encode(key.encode(record)),
     types: { key: key.type, value: value.type },
+    encodeKey: key.encode,
+    valueSchema: value.schema,
   };
 }
 
 interface SideEncoding {
   readonly encode: Encoder;
   readonly type: FieldType | null;
+  readonly schema: Schema | null;
 }
 
 const utf8 = new TextDecoder("utf-8", { fatal: true });
@@ -90,7 +96,7 @@ const utf8 = new TextDecoder("utf-8", { fatal: true });
 async function encoderOf(side: RecordSide, encoding: Encoding): Promise<SideEncoding> {
   const { client, options } = encoding;
   const schema = await findSchema(side, encoding);
-  if (schema === null) return { encode: (record) => record, type: null };
+  if (schema === null) return { encode: (record) => record, type: null, schema };
   const messageName = options[`${side}Message`];
   if (messageName !== undefined && schema.schemaType !== "PROTOBUF") {
     throw new UserError(
@@ -116,7 +122,7 @@ async function encoderOf(side: RecordSide, encoding: Encoding): Promise<SideEnco
       throw new UserError(`has a ${side} that schema ${schema.id} refuses: ${reason}`);
     }
   };
-  return { encode, type: codec.fieldType({ messageName }) };
+  return { encode, type: codec.fieldType({ messageName }), schema };
 }
 
 /** Without a choice, it uses the topic's schema, because other data would stop its consumers. */
