@@ -30,7 +30,12 @@ export async function lastValuesOf(
   const byField = new Map<string, Map<number, unknown>>();
   let hasJson = false;
   if (sources.length === 0) return { fields: new Map(), hasJson };
-  await using consumer = client.consumer({ stopAtEnd: true, outOfRange: "earliest" });
+  // An open transaction would hide the last records.
+  await using consumer = client.consumer({
+    stopAtEnd: true,
+    isolation: "read_uncommitted",
+    outOfRange: "earliest",
+  });
   try {
     for await (const { partition, value } of consumer.subscribe(sources, { signal: stop })) {
       const text = Buffer.from(value ?? []).toString();

@@ -25,7 +25,7 @@ type Readings = Readonly<Record<DateOrder, string | null>>;
 
 export const cachedDaysMax = 50_000;
 
-const isoTime = /^\d{4}-\d\d-\d\dT(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,9})?Z$/;
+const isoTime = /^\d{4}-\d\d-\d\d[T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,9})?Z?$/;
 const clockPattern = String.raw`(\d\d?):([0-5]\d)(?::([0-5]\d)(?:[.,](\d{1,9}))?)?\s?([AP]M)?`;
 const offsetPattern = String.raw`(Z|UTC|GMT)?(?:([+-][01]\d)(?::?([0-5]\d))?(?: [A-Z]{3,4})?)?`;
 const gapPattern = String.raw`T|(?<=/\d{4}):|,?\s{1,9}(?:at )?`;
@@ -112,8 +112,12 @@ export class DateColumn {
 
 /** The date of the result is still as it was written. */
 function split(text: string): Time | null {
-  if (isoTime.test(text))
-    return { date: text.slice(0, 10), clock: text.slice(11, -1), offset: "Z", instant: text };
+  if (isoTime.test(text)) {
+    const date = text.slice(0, 10);
+    if (!text.endsWith("Z")) return { date, clock: text.slice(11), offset: null };
+    const instant = text[10] === "T" ? text : undefined;
+    return { date, clock: text.slice(11, -1), offset: "Z", instant };
+  }
   const match = dateAndClock.exec(text.replace(/^(\d{4})(\d\d)(\d\dT\d\d)(\d\d)/, "$1-$2-$3:$4:"));
   if (match === null) return null;
   const [, date = "", hours, minutes, seconds = "00", fraction, half, utc, ...shift] = match;
