@@ -122,7 +122,7 @@ test("the same file twice is refused", async () => {
   expect(stderr).toContain("are the same file");
 });
 
-test("a schema confirms a header that looks like data, and doubts one without its names", async () => {
+test("a schema confirms a header that looks like data, and doubts other names", async () => {
   const topic = await newTopic({ q1: "string" });
   expect(await topic.load("q1\nq2")).toContain("1 record");
   expect(await topic.load("ann\nbob")).toContain("--columns");

@@ -177,7 +177,7 @@ function changeError({ column, kind, mark }: Settled, all: readonly Settled[]): 
   if (earlier === "text") advice = `To keep that, add ${option}. It can also change the type.`;
   else if (mayBeMissing)
     advice = `For a missing value, add --null ${shellQuote(cell.text)}. ${advice}`;
-  const problem = `${shown(cell.text)} gives it the type ${kind}, but the topic has ${earlier} there`;
+  const problem = `${shown(cell.text)} gives it the type ${kind}, but the topic has ${earlier}`;
   return errorIn(column, cell, `${problem}. ${advice}`);
 }
 

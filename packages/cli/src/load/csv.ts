@@ -110,7 +110,7 @@ export async function tableOf(
 /** Stops if `--columns` would turn a header into a record. */
 function checkIsData(first: Row, below: readonly Row[], input: Input): void {
   if (first.cells.some(isFigure) || namesAboveFigures(first, below) === 0) return;
-  const advice = `To replace a header, add --header-line ${first.line}. For data, add --header-line 0.`;
+  const advice = `For a header, add --header-line ${first.line}. For data, add --header-line 0.`;
   throw input.errorAt(first.line, `has words above numbers. ${advice}`);
 }
 

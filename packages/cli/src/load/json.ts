@@ -41,7 +41,8 @@ export async function* documentGroups(
 export function itemsAdvice({ text, isItem }: Document): string {
   const path = isItem ? null : mainArrayOf(text);
   if (path === null) return "";
-  return `wraps an array. For a record per item, add --items ${shellQuote(path)}. As one record, it `;
+  const option = `--items ${shellQuote(path)}`;
+  return `wraps an array. For a record per item, add ${option}. As one record, it `;
 }
 
 /** Throws an error with the line and the column if the document is not JSON. */
