@@ -5,8 +5,8 @@ import { counted } from "../output/amounts.ts";
 import { printable } from "../output/printable.ts";
 import { CellError } from "./cells.ts";
 import { Column, type Conversion, conversionsOf, type Expectation } from "./columns.ts";
-import { type Row, rowGroups, skipAdvice, type Table, tableOf } from "./csv.ts";
-import { isFilled } from "./header.ts";
+import { rowGroups, skipAdvice, type Table, tableOf } from "./csv.ts";
+import { isFilled, type Row } from "./header.ts";
 import { type Input, shown } from "./input.ts";
 import {
   findName,

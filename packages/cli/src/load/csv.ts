@@ -9,6 +9,7 @@ import {
   isFilled,
   isPadded,
   namesAboveFigures,
+  type Row,
   titlesMax,
   uniqueNames,
   widthOf,
@@ -20,11 +21,6 @@ interface Dialect {
   readonly delimiter: string;
   readonly newline: "\n" | "\r";
   readonly quoteChar: string;
-}
-
-export interface Row {
-  readonly line: number;
-  readonly cells: string[];
 }
 
 export interface Table extends Dialect {

@@ -1,8 +1,12 @@
 // Decides whether a row of CSV names the columns, and which names it gives them.
 import { isMissing } from "./cells.ts";
-import type { Row } from "./csv.ts";
 import { type Input, shown } from "./input.ts";
 import { nameFinder } from "./source.ts";
+
+export interface Row {
+  readonly line: number;
+  readonly cells: string[];
+}
 
 export const titlesMax = 10;
 

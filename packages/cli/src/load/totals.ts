@@ -1,5 +1,5 @@
 // Notices a last row that holds the sums of the rows above it.
-import type { Row } from "./csv.ts";
+import type { Row } from "./header.ts";
 import { marks, numberJson } from "./numbers.ts";
 
 const totalLabel = /^\W*(?:grand |sub)?(?:total|sum|all\b|overall|gesamt|totaal|итог|合計|合计)/i;
