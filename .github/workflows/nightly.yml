@@ -50,7 +50,7 @@ jobs:
         run: |
           conda create --yes --prefix "$RUNNER_TEMP/weed" --override-channels -c conda-forge seaweedfs
           echo "$RUNNER_TEMP/weed/bin" >> "$GITHUB_PATH"
-      - if: matrix.part == 'clients' || matrix.part == 'chaos' || matrix.part == 'all-faults'
+      - if: contains(fromJSON('["tests", "clients", "chaos", "all-faults"]'), matrix.part)
         uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with: { python-version: "3.15" }
       - if: matrix.part == 'chaos' || matrix.part == 'all-faults'

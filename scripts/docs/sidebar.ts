@@ -54,6 +54,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Load files": "files/load",
       "Find records": "files/find",
       "Export a topic": "files/export",
+      "Query an export": "files/query",
       "Columns of an export": "files/columns",
     },
     Schemas: {

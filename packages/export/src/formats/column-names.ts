@@ -1,14 +1,20 @@
 // The names that Spark, DuckDB, pyarrow, Polars, Trino, BigQuery, Iceberg and Delta all accept.
 
+const commonNames = "offset|timestamp|key|headers|value|schema_id|tombstone|error";
+
 /** The columns that the export adds to a row, in the destinations of each version. */
 const ownNames = {
-  1: /^_(partition|offset|timestamp|key|headers|value|schema_id|tombstone|error)/i,
-  2: /^(_(kafka_partition|offset|timestamp|key|headers|value|schema_id|tombstone|error)|record_date$)/i,
+  1: new RegExp(`^_(partition|${commonNames})`, "i"),
+  2: new RegExp(`^_(kafka_partition|${commonNames})|^record_date$`, "i"),
 };
 
-/** BigQuery reserves these prefixes, and its external tables refuse a leading digit. */
-const reservedPrefix =
-  /^(\d|_(partition|table_|file_|field_|row_timestamp|_root__|colidentifier|change_(type|timestamp|sequence_number)))/i;
+const bigQueryPrefixes = [
+  ...["_partition", "_table_", "_file_", "_field_", "_row_timestamp", "__root__", "_colidentifier"],
+  ...["_change_type", "_change_timestamp", "_change_sequence_number"],
+];
+
+/** BigQuery's external tables also refuse a leading digit. */
+const reservedPrefix = new RegExp(`^([0-9]|${bigQueryPrefixes.join("|")})`, "i");
 
 /** The metadata columns of Iceberg, Delta and Spark. */
 const reservedNames: ReadonlySet<string> = new Set([

@@ -183,7 +183,11 @@ function sourceOf(
   pending: PendingColumn | undefined,
   nulls: unknown[],
 ): ColumnSource {
-  if (pending === undefined) return { ...column, codec: "UNCOMPRESSED", data: nulls };
+  if (pending === undefined) {
+    // The library would visit each null for statistics, and again for a dictionary.
+    const { name } = column;
+    return { name, data: nulls, codec: "UNCOMPRESSED", encoding: "PLAIN", statistics: false };
+  }
   return {
     ...column,
     codec: pending.sizeBytes < compressedBytesMin ? "UNCOMPRESSED" : "ZSTD",

@@ -10,8 +10,9 @@ import { physicalTypeOf } from "./parquet-schema.ts";
 export class PendingColumn {
   readonly #type: SchemaElement["type"];
   readonly #bytes = new ByteWriter(64);
-  /** The row of each value. */
-  readonly #rows: number[] = [];
+  /** Pairs of a value's index and its row, for each value that follows a null. */
+  readonly #jumps: number[] = [];
+  #nextRow = 0;
   /** In place of a value that is in `#bytes`, it has the position where that value ends. */
   readonly #values: unknown[] = [];
 
@@ -21,13 +22,14 @@ export class PendingColumn {
 
   /** Roughly the size of the values in a file. It is unknown for a nested column. */
   get sizeBytes(): number {
-    return this.#type === undefined ? Infinity : this.#bytes.index + 4 * this.#rows.length;
+    return this.#type === undefined ? Infinity : this.#bytes.index + 4 * this.#values.length;
   }
 
   /** Sets the value of a row. The rows that were left out are null. */
   add(row: number, value: unknown): void {
     const bytes = this.#bytes;
-    this.#rows.push(row);
+    if (row !== this.#nextRow) this.#jumps.push(this.#values.length, row);
+    this.#nextRow = row + 1;
     if (this.#type === "INT64") bytes.appendInt64(value as bigint);
     else if (this.#type !== "BYTE_ARRAY") return void this.#values.push(value);
     else bytes.appendBytes(typeof value === "string" ? Buffer.from(value) : (value as Uint8Array));
@@ -39,13 +41,17 @@ export class PendingColumn {
     const { buffer, view } = this.#bytes;
     const values = nulls.slice();
     let start = 0;
-    this.#values.forEach((value, index) => {
-      const row = this.#rows[index] as number;
+    for (let index = 0, row = 0, jump = 0; index < this.#values.length; index++, row++) {
+      if (jump < this.#jumps.length && this.#jumps[jump] === index) {
+        row = this.#jumps[jump + 1] as number;
+        jump += 2;
+      }
+      const value = this.#values[index];
       if (this.#type === "INT64") values[row] = view.getBigInt64(start, true);
       else if (this.#type !== "BYTE_ARRAY") values[row] = value;
       else values[row] = new Uint8Array(buffer, start, (value as number) - start);
       start = value as number;
-    });
+    }
     return values;
   }
 }

@@ -56,6 +56,8 @@ const at = Object.fromEntries(
 
 const noHeaders: readonly unknown[] = [];
 const noCells: readonly unknown[] = Object.keys(fixedColumns).map(() => null);
+/** Python cannot convert another year, such as that of microseconds sent as milliseconds. */
+const timeRange = { startMs: Date.parse("0001-01-01"), endMs: Date.parse("+010000-01-01") };
 const cellBytes = 16;
 
 /** Turns the records of a topic into rows, and adds the columns that their schemas need. */
@@ -114,7 +116,7 @@ export class RowMaker {
     };
     cells[at._kafka_partition] = record.partition;
     cells[at._offset] = BigInt(record.offset);
-    if (!Number.isSafeInteger(timestampMs)) addError(row, `timestamp: ${timestampMs} is too large`);
+    if (!this.#isTime(timestampMs)) addError(row, `timestamp: ${timestampMs} is out of range`);
     else if (timestampMs !== -1) cells[at._timestamp] = BigInt(timestampMs) * 1000n;
     cells[at._headers] = record.headers.size === 0 ? noHeaders : headersOf(record, row);
     cells[at._tombstone] = record.value === null;
@@ -131,6 +133,11 @@ export class RowMaker {
       cells[at._value_bytes] = record.value;
     }
     return row;
+  }
+
+  #isTime(ms: number): boolean {
+    if (this.#options.version === 1) return Number.isSafeInteger(ms);
+    return ms >= timeRange.startMs && ms < timeRange.endMs;
   }
 
   #writePlainValue(value: Uint8Array, cells: unknown[]): void {

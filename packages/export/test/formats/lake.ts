@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { DuckDBInstance } from "@duckdb/node-api";
+import { type DuckDBConnection, DuckDBInstance } from "@duckdb/node-api";
 import { Client, type ConsumedRecord, type OutgoingRecord } from "@sordini/client";
 import { codecOf } from "@sordini/schemas/record-codecs";
 import { writeFrame } from "@sordini/schemas/wire";
@@ -41,6 +41,7 @@ export async function startLake() {
   return {
     client,
     directory,
+    ...queriesOf(connection, directory),
     register: (subject: string, schema: object | string, type?: "JSON") =>
       register(client, subject, { schema, type }),
     store: (records: readonly OutgoingRecord[]) => store(client, records),
@@ -72,11 +73,6 @@ export async function startLake() {
       return counts;
     },
 
-    /** Runs SQL in which `~` stands for the directory. Long numbers and times become text. */
-    async query(sql: string) {
-      return (await connection.runAndReadAll(sql.replaceAll("~", directory))).getRowsJson();
-    },
-
     async exportValues(
       topic: string,
       values: readonly (Uint8Array | string | null)[],
@@ -85,24 +81,29 @@ export async function startLake() {
       return this.write(topic, await this.store(values.map((value) => ({ value }))), options);
     },
 
-    select(topic: string, columns: string) {
-      const files = `read_parquet('~/${topic}/*.parquet', union_by_name = true)`;
-      return this.query(`select ${columns} from ${files} order by _offset`);
-    },
-
-    /** Returns the names and types of the columns after those that every file has. */
-    async columnsOf(topic: string): Promise<string[]> {
-      const files = `read_parquet('~/${topic}/*.parquet', union_by_name = true)`;
-      const columns = await this.query(`describe select * from ${files}`);
-      return columns.slice(13).map(([name, type]) => `${name as string} ${type as string}`);
-    },
-
     async stop(): Promise<void> {
       connection.closeSync();
       database.closeSync();
       await client.close();
       await cluster.stop();
       rmSync(directory, { recursive: true });
+    },
+  };
+}
+
+function queriesOf(connection: DuckDBConnection, directory: string) {
+  /** Runs SQL in which `~` stands for the directory. Long numbers and times become text. */
+  const query = async (sql: string) =>
+    (await connection.runAndReadAll(sql.replaceAll("~", directory))).getRowsJson();
+  const filesOf = (topic: string) => `read_parquet('~/${topic}/*.parquet', union_by_name = true)`;
+  return {
+    query,
+    select: (topic: string, columns: string) =>
+      query(`select ${columns} from ${filesOf(topic)} order by _offset`),
+    /** Returns the names and types of the columns after those that every file has. */
+    async columnsOf(topic: string): Promise<string[]> {
+      const columns = await query(`describe select * from ${filesOf(topic)}`);
+      return columns.slice(13).map(([name, type]) => `${name as string} ${type as string}`);
     },
   };
 }
