@@ -16,13 +16,29 @@ export async function transaction<Db extends PostgresConnection, T>(
   pool: PostgresPool<Db>,
   work: (db: Db) => Promise<T>,
 ): Promise<T> {
-  const db = await pool.connect().catch((error: Error) => {
-    throw pool.ending || isRefusal(error) ? error : asTransient(error);
+  return runTransaction({ pool, connect: () => pool.connect(), wrap: (db) => db }, work);
+}
+
+/** How `runTransaction` gets its connection, and through which view it sends all queries. */
+export interface Connector<Db extends PostgresConnection> {
+  readonly pool: PostgresPool<Db>;
+  connect(): Promise<Db>;
+  wrap(connection: Db): Db;
+}
+
+/** Implements `transaction`. */
+export async function runTransaction<Db extends PostgresConnection, T>(
+  connector: Connector<Db>,
+  work: (db: Db) => Promise<T>,
+): Promise<T> {
+  const connection = await connector.connect().catch((error: Error) => {
+    throw connector.pool.ending || isRefusal(error) ? error : asTransient(error);
   });
   // Without a listener, the loss of a connection that is checked out would end the process.
   let connectionError: Error | undefined;
   const onError = (error: Error): void => void (connectionError ??= asTransient(error));
-  db.on("error", onError);
+  connection.on("error", onError);
+  const db = connector.wrap(connection);
   let isCommitted = false;
   try {
     await db.query("BEGIN");
@@ -37,8 +53,8 @@ export async function transaction<Db extends PostgresConnection, T>(
     throw connectionError ?? error;
   } finally {
     // Closing the connection rolls back, even if it is too broken for ROLLBACK.
-    db.release(!isCommitted);
-    db.off("error", onError);
+    connection.release(!isCommitted);
+    connection.off("error", onError);
   }
 }
 
@@ -58,7 +74,7 @@ export async function lend<Db extends PostgresConnection>(
     return result;
   };
   try {
-    await handler(withMethod(db, "query", query));
+    await handler(withQuery(db, query));
   } finally {
     hasReturned = true;
   }
@@ -67,9 +83,9 @@ export async function lend<Db extends PostgresConnection>(
   throw notAwaited("The batch was rolled back.");
 }
 
-/** Returns a view of a pool or a connection in which one method is replaced. */
-export function withMethod<T extends object>(target: T, name: keyof T, method: unknown): T {
-  return new Proxy(target, { get: (_, key) => (key === name ? method : Reflect.get(target, key)) });
+/** Returns the connection with another `query` method. */
+export function withQuery<Db extends PostgresConnection>(db: Db, query: Db["query"]): Db {
+  return new Proxy(db, { get: (_, key) => (key === "query" ? query : Reflect.get(db, key)) });
 }
 
 function notAwaited(outcome: string): Error {

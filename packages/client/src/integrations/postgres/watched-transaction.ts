@@ -4,7 +4,7 @@
 
 import { NonRetriableError } from "../../errors.ts";
 import { asTransient, isRefusal } from "./failures.ts";
-import { transaction, withMethod } from "./transaction.ts";
+import { type Connector, runTransaction, withQuery } from "./transaction.ts";
 import type { PostgresConnection, PostgresPool } from "./types.ts";
 
 export interface WatchOptions<Db extends PostgresConnection> {
@@ -32,7 +32,7 @@ export async function watchedTransaction<Db extends PostgresConnection, T>(
   const prepare = `SELECT txid_current()::text AS txid, CASE current_setting('${idleTimeout}')
     WHEN '0' THEN set_config('${idleTimeout}', '${idleMs}', true) END`;
   using watch = new Watch(options);
-  return await transaction(watch.pool, async (db) => {
+  return await runTransaction(watch, async (db) => {
     const [{ txid }] = (await db.query(prepare)).rows as [{ txid: string }];
     watch.txid = txid;
     return work(db, txid);
@@ -40,7 +40,7 @@ export async function watchedTransaction<Db extends PostgresConnection, T>(
 }
 
 /** Watches the requests of one transaction, which starts with getting a connection. */
-class Watch<Db extends PostgresConnection> implements Disposable {
+class Watch<Db extends PostgresConnection> implements Connector<Db>, Disposable {
   /** Until this is set, no request has a reason to take long. */
   txid: string | null = null;
   readonly #options: WatchOptions<Db>;
@@ -62,23 +62,25 @@ class Watch<Db extends PostgresConnection> implements Disposable {
   }
 
   get pool(): PostgresPool<Db> {
-    const connect = (): Promise<Db> => this.#connect();
-    return withMethod(this.#options.pool, "connect", connect);
+    return this.#options.pool;
   }
 
   [Symbol.dispose](): void {
     clearInterval(this.#timer);
   }
 
-  async #connect(): Promise<Db> {
-    const connecting = this.#options.pool.connect();
-    const db = await this.#watch(connecting).catch((cause: unknown) => {
+  connect(): Promise<Db> {
+    const connecting = this.pool.connect();
+    return this.#watch(connecting).catch((cause: unknown) => {
       // The pool cannot cancel a request, so a late connection must go back.
       void Promise.allSettled([connecting.then((late) => late.release())]);
       if (!isRefusal(cause)) throw cause;
       throw new NonRetriableError(`Cannot log in to PostgreSQL: ${cause.message}`, { cause });
     });
-    return withMethod(db, "query", (...args: Parameters<PostgresConnection["query"]>) => {
+  }
+
+  wrap(db: Db): Db {
+    return withQuery(db, (...args) => {
       if (this.#silence !== null) return Promise.reject(this.#silence);
       const result = db.query(...args);
       // A cursor or a stream is returned as it is.
@@ -126,7 +128,7 @@ class Watch<Db extends PostgresConnection> implements Disposable {
     using watch = new Watch(this.#options);
     try {
       const values = [this.txid, this.#intervalMs / 2];
-      const { rows } = await transaction(watch.pool, (db) => db.query(inspect, values));
+      const { rows } = await runTransaction(watch, (db) => db.query(inspect, values));
       return (rows as { verdict: "busy" | "lost" | "unknown" }[])[0]?.verdict ?? "lost";
     } catch {
       // The pool may be full. If the server is down, the next attempt reports that.
