@@ -58,7 +58,7 @@ export async function exportTopic(given: ExportOptions): Promise<void> {
   if (manifest.version === 1) {
     given.warn(
       `${destination.paths.files} keeps the layout and columns of 1.0.0-rc.5, in which Spark and ` +
-        "Trino find no rows. To get directories by the records' dates, export to a new destination.",
+        "Trino find no rows. To get a layout that they read, export to a new destination.",
     );
   }
   const fileFormat = await loadFormat(format, { ...options, version: manifest.version });

@@ -1,6 +1,6 @@
 import type { ConsumedRecord } from "@sordini/client";
 
-/** Turns the records of one topic into the bytes of files. It does no I/O on the destination. */
+/** Turns the records of one topic into the bytes of files, which its caller stores. */
 export interface FileFormat {
   /** The end of a file's name, such as `.parquet`. */
   readonly extension: string;
@@ -13,7 +13,7 @@ export interface FileEncoder {
   /**
    * Adds records of one partition, in order, and returns how many it took. Fewer than all means
    * that the next record needs a new file. A new file takes at least one record. Rejects only if a
-   * schema cannot be fetched, and the file must then be discarded.
+   * schema cannot be fetched or recorded, and the file must then be discarded.
    */
   add(records: readonly ConsumedRecord[]): Promise<number>;
   /** Returns the bytes that are complete, and forgets them. */

@@ -52,8 +52,8 @@ const plantedBugs: Record<string, [file: string, fragment: string, replacement: 
   "a marker is younger than its file": [
     "staged-files.ts",
     "return new OpenFile(await fileFormat.open(), await this.#stage(name), markerId);",
-    "const upload = await this.#stage(name); return new OpenFile(await fileFormat.open(), upload, " +
-      "(await (await this.#stage(name)).finish()).id);",
+    "const upload = await this.#stage(name), marker = await this.#stage(name); " +
+      "return new OpenFile(await fileFormat.open(), upload, (await marker.finish()).id);",
   ],
   "the files of an open claim are swept": [
     "staged-files.ts",

@@ -92,7 +92,7 @@ async function readRows(directory: string, format: FaultRun["format"]): Promise<
   }
 }
 
-/** Commits and aborts records of three dates. After a while, producers alternate between two schemas. */
+/** Commits and aborts records of three dates. Later, producers alternate between two schemas. */
 async function produce(client: Client, isOver: () => boolean): Promise<Map<string, unknown[]>> {
   const random = new Prng(inject("seed"));
   const committed = new Map<string, unknown[]>();

@@ -86,7 +86,7 @@ test("unsorted history that exceeds the memory gives one file for each date", as
   expect(keysIn(join(other, topic))).toEqual(keysOf(records));
 });
 
-test("an export that 1.0.0-rc.5 began continues in its layout, and stays readable by it", async () => {
+test("an export that 1.0.0-rc.5 began keeps its layout and its form of claims", async () => {
   const { topic, files, documents, toEnd } = await prepare();
   const [first, second] = [numbered("a", 2), numbered("b", 3)];
   const dated = [...first, ...second].map((each, day) => ({ ...each, timestampMs: day * dayMs }));
@@ -118,7 +118,7 @@ test("an export that 1.0.0-rc.5 began continues in its layout, and stays readabl
   expect(latest).toMatchObject({ start: 2, end: 5, file: { markerId: expect.any(String) } });
 });
 
-test("without topic ids, the last record tells a recreated topic from a shortened one", async () => {
+test("without topic ids, the last record tells a recreated topic from an aged one", async () => {
   const { topic, files, create, toEnd } = await prepare();
   const prototype = Object.getPrototypeOf(client) as Client;
   const admin = Reflect.get(prototype, "admin");
