@@ -79,6 +79,7 @@ describe.runIf(programs)("a sink", () => {
     await send("a");
     const ran = newSink().run(topic(), (_, { db }) => db.query("SELECT $1::int, $2::int", [1]));
     await expect(ran).rejects.toMatchObject({ code: "08P01" });
+    await expect(ran).rejects.not.toThrow("skip the record");
   });
 
   test.for(["wrong", ""])("rejects the password %j", async (password) => {

@@ -68,6 +68,27 @@ describe.runIf(programs)("postgresSink", () => {
     expect(await stored()).toBe("aabb");
   });
 
+  test("does not hide a table that it may not read, if its group has commits", async () => {
+    await send("a");
+    await drain();
+    const options = { pool: newPool({ user: await newTeam("") }), from: "earliest" } as const;
+    await expect(drain(options)).rejects.toThrow(/may not read public.consumer_offsets/);
+    expect(await stored()).toBe("a");
+  });
+
+  test.for(["SET LOCAL", "SET"])("keeps its table if the handler runs %s", async (set) => {
+    const sink = newSink({ pool: newPool({ max: 1 }) });
+    await send("a");
+    await send("b", 1);
+    await sink.run(topic(), async (batch, context) => {
+      await context.db.query("SET LOCAL search_path TO public");
+      await insert(batch, context);
+      await context.db.query(`${set} search_path TO tenant`);
+    });
+    await drain();
+    expect(await stored()).toBe("ab");
+  });
+
   test("names the record with a NUL character, and the advice works", async () => {
     await send(`${"a".repeat(123)}\0${"b".repeat(376)}`);
     const message = expect.stringMatching(/record at offset 123 of .*-0: .* next_offset to 124 /);

@@ -16,8 +16,8 @@ const refusalMessage =
   /authentication failed|login rejected|no such (user|database)|SSL required|password must be a/i;
 /** A lost connection, a standby, a shutdown, a serialization failure and a deadlock. */
 const transientSqlState = /^(0800[036]|25006|57P0[123]|40001|40P01)$/;
-/** An invalid value, a violated constraint, a value too large to index, and NUL in a query. */
-const dataSqlState = /^(2[23]...|54000|08P01)$/;
+/** An invalid value, a violated constraint, and a value too large to index. */
+const dataSqlState = /^(2[23]...|54000)$/;
 /** Their codes do not tell them from the errors of a handler's connections to other services. */
 const transientErrors = new WeakSet<Error>();
 
@@ -53,5 +53,8 @@ export function isTransient(error: unknown): error is Error {
 
 /** Returns whether PostgreSQL has refused a statement because of the values in it. */
 export function isDataError(error: unknown): error is Error {
-  return dataSqlState.test(sqlStateOf(error)) && (error as DatabaseError).routine !== undefined;
+  const [code, routine] = [sqlStateOf(error), (error as DatabaseError | null)?.routine];
+  // NUL in a query's text ends it early, so the rest of its message cannot be parsed.
+  if (code === protocolViolation) return routine?.startsWith("pq_") === true;
+  return dataSqlState.test(code) && routine !== undefined;
 }

@@ -4,7 +4,7 @@ import { compareWithLog, fingerprintOf } from "../../consumer/fingerprints.ts";
 import { SordiniError } from "../../errors.ts";
 import type { ClientApi } from "../../types/client.ts";
 import { asTransient } from "./failures.ts";
-import { type Batch, isThisRow, type Row, type Source } from "./table.ts";
+import { type Batch, isThisRow, type OffsetsTable, type Row, type Source } from "./table.ts";
 import type { PostgresConnection } from "./types.ts";
 
 /** A comparison fetches a batch. In less time, a topic is hardly recreated and filled again. */
@@ -19,11 +19,13 @@ const compareEveryMs = 500;
 export class LastRecords {
   readonly #client: ClientApi;
   readonly #group: string;
+  readonly #table: OffsetsTable;
   readonly #comparedAtMs = new Map<string, number>();
 
-  constructor(client: ClientApi, group: string) {
+  constructor(client: ClientApi, group: string, table: OffsetsTable) {
     this.#client = client;
     this.#group = group;
+    this.#table = table;
   }
 
   appliesTo({ topicId }: Source): boolean {
@@ -39,7 +41,7 @@ export class LastRecords {
   }
 
   async isReplaced(db: PostgresConnection, source: Source, row: Row): Promise<boolean> {
-    const text = `SELECT topic_id FROM consumer_offsets WHERE ${isThisRow}`;
+    const text = `SELECT topic_id FROM ${this.#table.name} WHERE ${isThisRow}`;
     const [last] = (await db.query(text, this.#keyOf(source))).rows as Pick<Row, "topic_id">[];
     const fingerprint = last?.topic_id ?? "";
     // The fingerprint is outdated if a user or an older sink has changed the partition's row.
@@ -60,7 +62,7 @@ export class LastRecords {
     const last = batch.records.at(-1);
     if (last === undefined || !this.appliesTo(batch)) return;
     await db.query(
-      `INSERT INTO consumer_offsets (group_id, topic, partition, next_offset, topic_id)
+      `INSERT INTO ${this.#table.name} (group_id, topic, partition, next_offset, topic_id)
        VALUES ($1, $2, $3, 0, $4)
        ON CONFLICT (group_id, topic, partition) DO UPDATE SET topic_id = excluded.topic_id`,
       [...this.#keyOf(batch), fingerprintOf(last)],

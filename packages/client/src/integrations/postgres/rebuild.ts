@@ -4,7 +4,7 @@ import type { ClientApi } from "../../types/client.ts";
 import type { Sources } from "../../types/consumer.ts";
 import type { Topic } from "../../types/topic.ts";
 import { findStarts, type Start } from "./starts.ts";
-import { createTable } from "./table.ts";
+import { OffsetsTable } from "./table.ts";
 import { lend, transaction } from "./transaction.ts";
 import type { PostgresConnection, PostgresSinkOptions } from "./types.ts";
 
@@ -28,15 +28,16 @@ export async function rebuild<Db extends PostgresConnection>(
     offsets.push(...(await findStarts(client, options, { topic, missing })));
   }
   await transaction(pool, async (db) => {
-    await createTable(db, group);
+    const table = new OffsetsTable(group);
+    await table.open(db, { mayHide: true });
     // A recreated topic may have fewer partitions than it has rows.
     await db.query(
-      `UPDATE consumer_offsets SET next_offset = 0, topic_id = NULL, leader_epoch = NULL
+      `UPDATE ${table.name} SET next_offset = 0, topic_id = NULL, leader_epoch = NULL
        WHERE group_id = $1 AND topic = ANY($2)`,
       [group, names],
     );
     await db.query(
-      `INSERT INTO consumer_offsets (group_id, topic, partition, next_offset, leader_epoch)
+      `INSERT INTO ${table.name} (group_id, topic, partition, next_offset, leader_epoch)
        SELECT $1, topic, partition, "offset", -1
        FROM json_to_recordset($2) AS starts (topic text, partition integer, "offset" bigint)
        ON CONFLICT (group_id, topic, partition)

@@ -2,7 +2,7 @@
 
 import { quoted } from "@sordini/base";
 import { NonRetriableError } from "../../errors.ts";
-import type { Row } from "./table.ts";
+import type { OffsetsTable, Row } from "./table.ts";
 import type { PostgresConnection } from "./types.ts";
 import { type WatchOptions, watchedTransaction } from "./watched-transaction.ts";
 
@@ -22,7 +22,7 @@ interface AssignedRow {
  * is newer than the commit, and so is exempt. It gets -1 once no such commit contradicts it.
  */
 export async function checkResets<Db extends PostgresConnection>(
-  options: WatchOptions<Db>,
+  options: WatchOptions<Db> & { readonly table: OffsetsTable },
   subject: Subject,
   assigned: readonly AssignedRow[],
 ): Promise<void> {
@@ -34,7 +34,7 @@ export async function checkResets<Db extends PostgresConnection>(
   if (agreed.length === 0) return;
   await watchedTransaction(options, (db) =>
     db.query(
-      `UPDATE consumer_offsets SET leader_epoch = -1
+      `UPDATE ${options.table.name} SET leader_epoch = -1
        WHERE group_id = $1 AND topic = $2 AND partition = ANY($3) AND leader_epoch IS NULL`,
       [subject.group, subject.topic, agreed.map(({ row }) => row.partition)],
     ),
@@ -49,8 +49,9 @@ function wasReset({ group, topic }: Subject, moved: readonly AssignedRow[]): Err
     `The offsets of group ${quoted(group)} were reset, but a PostgreSQL sink continues from the ` +
       `table consumer_offsets. The table has ${first.next_offset} and the group has ${to} in ` +
       `partition ${first.partition} of "${topic}"${more}. Choose one of these:\n` +
-      "- To empty your tables and fill them again, call this before run:\n" +
-      `    await sink.rebuild("${topic}", (db) => db.query("TRUNCATE ..."))\n` +
+      "- To empty your tables and fill them again, call this once before run, with every topic " +
+      "that fills them:\n" +
+      `    await sink.rebuild(["${topic}"], (db) => db.query("TRUNCATE ..."))\n` +
       "- To follow the reset, which repeats or skips the records in between:\n" +
       "    UPDATE consumer_offsets SET next_offset = reset.to, leader_epoch = NULL " +
       `FROM (VALUES ${values}) AS reset (part, "to") WHERE group_id = ` +

@@ -13,6 +13,7 @@ import { rebuild } from "./rebuild.ts";
 import { storeUntilRefused } from "./refused-records.ts";
 import { findStarts } from "./starts.ts";
 import { StoredOffsets } from "./stored-offsets.ts";
+import { OffsetsTable } from "./table.ts";
 import type { PostgresConnection, PostgresSink, PostgresSinkOptions } from "./types.ts";
 
 /**
@@ -32,12 +33,15 @@ export function postgresSink<Db extends PostgresConnection>(
 ): PostgresSink<Db> {
   checkSinkOptions(options);
   const { pool, from: _, outOfRange = refuseToSkip, ...consumerOptions } = options;
+  const table = new OffsetsTable(options.group);
   const offsets = new StoredOffsets({
     pool,
+    table,
     group: options.group,
     maxProcessingMs: options.maxProcessingMs ?? maxProcessingMsDefault,
     hasCommits: options.autoCommitMs !== false,
-    lastRecords: new LastRecords(client, options.group),
+    lastRecords: new LastRecords(client, options.group, table),
+    listCommits: () => client.admin().listGroupOffsets(options.group),
     findStarts: (query) => findStarts(client, options, query),
   });
   const consumer = client.consumer({

@@ -5,16 +5,18 @@ import { isRefusal, sqlStateOf } from "./failures.ts";
 import type { LastRecords } from "./last-records.ts";
 import { checkResets } from "./resets.ts";
 import type { Start, StartQuery } from "./starts.ts";
-import { type Batch, createTable, isThisRow, type Row, type Source } from "./table.ts";
+import { type Batch, isThisRow, type OffsetsTable, type Row, type Source } from "./table.ts";
 import { lend } from "./transaction.ts";
 import type { PostgresConnection } from "./types.ts";
 import { type WatchOptions, watchedTransaction } from "./watched-transaction.ts";
 
 export interface StoredOffsetsOptions<Db extends PostgresConnection> extends WatchOptions<Db> {
   readonly group: string;
+  readonly table: OffsetsTable;
   /** A sink that commits nothing cannot tell a reset from the commits of an earlier consumer. */
   readonly hasCommits: boolean;
   readonly lastRecords: LastRecords;
+  readonly listCommits: () => Promise<readonly unknown[]>;
   readonly findStarts: (query: StartQuery) => Promise<readonly Start[]>;
 }
 
@@ -53,13 +55,13 @@ export class StoredOffsets<Db extends PostgresConnection> {
     lost: AbortSignal,
     write: (db: Db, records: readonly R[]) => unknown,
   ): Promise<number | null> {
-    const { group, lastRecords } = this.#options;
+    const { group, table, lastRecords } = this.#options;
     const { topic, partition, topicId, leaderEpoch, records, nextOffset } = batch;
     const key = [group, topic, partition];
     const seen = this.#seen.get(partitionName(batch)) ?? 0;
     const result = await watchedTransaction(this.#options, async (db, txid) => {
       // With the lock, an old and a new owner cannot both read the same offset.
-      const lock = `SELECT * FROM consumer_offsets WHERE ${isThisRow} FOR UPDATE`;
+      const lock = `SELECT * FROM ${table.name} WHERE ${isThisRow} FOR UPDATE`;
       const [row] = (await db.query(lock, key)).rows as Row[];
       if (row === undefined) return null;
       if (!isSameLog(row, batch)) throw logReplaced(batch);
@@ -72,7 +74,7 @@ export class StoredOffsets<Db extends PostgresConnection> {
       if (stored < seen || unstored.length === 0) return stored;
       await lend(db, (lent) => write(lent, unstored));
       const updated = await db.query(
-        `UPDATE consumer_offsets SET next_offset = $4, topic_id = $5, leader_epoch = $6
+        `UPDATE ${table.name} SET next_offset = $4, topic_id = $5, leader_epoch = $6
          WHERE ${isThisRow} AND txid_current() = $7 RETURNING 1`,
         [...key, nextOffset, topicId, leaderEpoch, txid],
       );
@@ -130,17 +132,29 @@ export class StoredOffsets<Db extends PostgresConnection> {
     }
   }
 
+  /** A group that has commits may have its rows in a table that a new role cannot read yet. */
+  async #openTable(): Promise<void> {
+    const { group, table, listCommits } = this.#options;
+    const open = (mayHide: boolean) =>
+      watchedTransaction(this.#options, (db) => table.open(db, { mayHide }));
+    const unreadable = (await open(false)) && (await open((await listCommits()).length === 0));
+    if (unreadable === null) return;
+    throw new NonRetriableError(
+      `The role may not read ${unreadable}, which may have the offsets of group "${group}". ` +
+        "Grant the role SELECT, INSERT and UPDATE on that table. If it is another team's, grant " +
+        "only SELECT, and the sink creates its own in the first schema of its search_path.",
+    );
+  }
+
   /** Returns the topic's rows. It stores missing starts, because "latest" moves on. */
   async #readTopic({ topic, topicId }: Source, sources: readonly Source[]): Promise<Row[]> {
-    const { group, findStarts } = this.#options;
+    const { group, table, findStarts } = this.#options;
     const read = async (db: Db): Promise<Row[]> => {
-      const text = "SELECT * FROM consumer_offsets WHERE group_id = $1 AND topic = $2";
+      const text = `SELECT * FROM ${table.name} WHERE group_id = $1 AND topic = $2`;
       return (await db.query(text, [group, topic])).rows as Row[];
     };
-    const rows = await watchedTransaction(this.#options, async (db) => {
-      await createTable(db, group);
-      return read(db);
-    });
+    await this.#openTable();
+    const rows = await watchedTransaction(this.#options, read);
     const known = new Set(rows.map(({ partition }) => partition));
     const missing = sources
       .filter(({ partition }) => !known.has(partition))
@@ -158,7 +172,7 @@ export class StoredOffsets<Db extends PostgresConnection> {
     return watchedTransaction(this.#options, async (db) => {
       // Offset 0 is the start of any log, so it needs no topic id.
       await db.query(
-        `INSERT INTO consumer_offsets (group_id, topic, partition, next_offset, topic_id)
+        `INSERT INTO ${table.name} (group_id, topic, partition, next_offset, topic_id)
          SELECT $1, $2, partition, "offset", CASE WHEN "offset" > 0 THEN $3 END
          FROM json_to_recordset($4) AS starts (partition integer, "offset" bigint)
          ORDER BY partition ON CONFLICT DO NOTHING`,

@@ -22,26 +22,52 @@ export interface Source extends Pick<Batch, "topic" | "topicId" | "partition"> {
   readonly [foreignOffset]?: number;
 }
 
-/**
- * Creates the table in `current_schema()`, unless the `search_path` has one that the role may
- * write, or that shows rows of the group. A new table would hide the offsets in such a table.
- */
-export async function createTable(db: PostgresConnection, group: string): Promise<void> {
-  const { rows } = await db.query(
-    `SELECT WHERE has_any_column_privilege(to_regclass('consumer_offsets'), 'INSERT, UPDATE')`,
-  );
-  if (rows.length > 0 || (await showsGroup(db, group))) return;
-  // Even with IF NOT EXISTS, the statement needs the CREATE privilege, and fails in a race.
-  await db.query("SELECT pg_advisory_xact_lock(hashtext('consumer_offsets'))");
-  await db.query(`CREATE TABLE IF NOT EXISTS consumer_offsets (
-    group_id text, topic text, partition integer, next_offset bigint NOT NULL,
-    topic_id text, leader_epoch integer, PRIMARY KEY (group_id, topic, partition)
-  )`);
+interface FoundTable {
+  readonly name: string;
+  readonly readable: boolean;
+  readonly writable: boolean;
 }
 
-async function showsGroup(db: PostgresConnection, group: string): Promise<boolean> {
-  const readable = "SELECT WHERE has_table_privilege(to_regclass('consumer_offsets'), 'SELECT')";
-  if ((await db.query(readable)).rows.length === 0) return false;
-  const { rows } = await db.query("SELECT FROM consumer_offsets WHERE group_id = $1", [group]);
-  return rows.length > 0;
+const find = `SELECT format('%s.%I', relnamespace::regnamespace, relname) AS name,
+    has_table_privilege(oid, 'SELECT') AS readable,
+    has_any_column_privilege(oid, 'INSERT, UPDATE') AS writable
+  FROM pg_class WHERE oid = to_regclass($1)`;
+
+/** The table `consumer_offsets` that a group uses. */
+export class OffsetsTable {
+  /** `open` adds the schema, because a handler may change the `search_path`. It is safe in SQL. */
+  name = "consumer_offsets";
+  readonly #group: string;
+
+  constructor(group: string) {
+    this.#group = group;
+  }
+
+  /**
+   * Uses the table in the `search_path` if the role may write it, or if it shows rows of the group.
+   * Otherwise it creates one in `current_schema()`, which hides the other. Unless `mayHide` is
+   * true, it does not hide one that it cannot read, and returns that one's name instead of null.
+   */
+  async open(db: PostgresConnection, { mayHide }: { mayHide: boolean }): Promise<string | null> {
+    const [found] = (await db.query(find, [this.name])).rows as FoundTable[];
+    if (found?.writable || (found?.readable && (await this.#showsGroup(db, found)))) {
+      this.name = found.name;
+      return null;
+    }
+    if (found?.readable === false && !mayHide) return found.name;
+    // Even with IF NOT EXISTS, the statement needs the CREATE privilege, and fails in a race.
+    await db.query("SELECT pg_advisory_xact_lock(hashtext('consumer_offsets'))");
+    await db.query(`CREATE TABLE IF NOT EXISTS ${this.name} (
+      group_id text, topic text, partition integer, next_offset bigint NOT NULL,
+      topic_id text, leader_epoch integer, PRIMARY KEY (group_id, topic, partition)
+    )`);
+    const [created] = (await db.query(find, [this.name])).rows as [FoundTable];
+    this.name = created.name;
+    return null;
+  }
+
+  async #showsGroup(db: PostgresConnection, { name }: FoundTable): Promise<boolean> {
+    const { rows } = await db.query(`SELECT FROM ${name} WHERE group_id = $1`, [this.#group]);
+    return rows.length > 0;
+  }
 }
