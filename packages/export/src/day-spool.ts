@@ -18,7 +18,7 @@ const sliceLength = 1_000;
 const fastest = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
 
 interface SpooledDay {
-  /** The places of its earlier records in the temporary file. */
+  /** The positions of its earlier records in the temporary file. */
   readonly blocks: { readonly position: number; readonly length: number }[];
   latest: ByteWriter;
   sizeBytes: number;

@@ -10,16 +10,19 @@ export interface Position {
 export type Day = number | null;
 
 const dayMs = 86_400_000;
-/** The dates that all readers can parse, which are the years 1 to 9999. */
 const [firstMs, endMs] = [Date.parse("0001-01-01"), Date.parse("+010000-01-01")];
 
 /** Matches the name of a data file, and captures its partition and offset. */
 export const fileNamePattern = /^(?:record_date=)?[\w-]+\/(\d+)-(\d{16})\.[\w.]+$/;
 
+/** Returns whether all readers can convert a time, unlike microseconds sent as milliseconds. */
+export function isReadableTime(timestampMs: number): boolean {
+  return timestampMs >= firstMs && timestampMs < endMs;
+}
+
 /** Returns the day of a timestamp. Kafka's -1 means that a record has none. */
 export function dayOf(timestampMs: number): Day {
-  const isDate = timestampMs !== -1 && timestampMs >= firstMs && timestampMs < endMs;
-  return isDate ? Math.floor(timestampMs / dayMs) : null;
+  return timestampMs !== -1 && isReadableTime(timestampMs) ? Math.floor(timestampMs / dayMs) : null;
 }
 
 /** Returns the directory of a day. Readers take Hive's name for a null. */

@@ -1,3 +1,5 @@
+import { widenFloat } from "@sordini/schemas/floats";
+
 /** Formats a number as Java's Double.toString does: `12.0`, `0.001`, `1.0E7` or `1.5E-4`. */
 export function formatDouble(value: number): string {
   if (!Number.isFinite(value)) return String(value);
@@ -10,14 +12,5 @@ export function formatDouble(value: number): string {
 
 /** Formats a 32-bit float as Java's Float.toString does. */
 export function formatFloat(value: number): string {
-  return formatDouble(shortestFloat(value));
-}
-
-/** Returns the number with the fewest digits that rounds to the same 32-bit float. */
-function shortestFloat(value: number): number {
-  if (value === 0 || !Number.isFinite(value)) return value;
-  for (let digits = 1; ; digits++) {
-    const rounded = Number(value.toPrecision(digits));
-    if (Math.fround(rounded) === value) return rounded;
-  }
+  return formatDouble(widenFloat(value));
 }

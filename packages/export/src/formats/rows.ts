@@ -5,6 +5,7 @@ import { isJson } from "@sordini/schemas/exact-json";
 import { SchemaError } from "@sordini/schemas/format";
 import type { Framed, Frames } from "@sordini/schemas/record-codecs";
 import { hasLoneSurrogate, type ReadNotes, type Shape } from "@sordini/schemas/typed";
+import { isReadableTime } from "../layout.ts";
 import { bindType } from "./bindings.ts";
 import { type Column, ColumnGroup } from "./columns.ts";
 import { SchemaColumns } from "./schema-columns.ts";
@@ -56,8 +57,6 @@ const at = Object.fromEntries(
 
 const noHeaders: readonly unknown[] = [];
 const noCells: readonly unknown[] = Object.keys(fixedColumns).map(() => null);
-/** Python cannot convert another year, such as that of microseconds sent as milliseconds. */
-const timeRange = { startMs: Date.parse("0001-01-01"), endMs: Date.parse("+010000-01-01") };
 const cellBytes = 16;
 
 /** Turns the records of a topic into rows, and adds the columns that their schemas need. */
@@ -136,8 +135,7 @@ export class RowMaker {
   }
 
   #isTime(ms: number): boolean {
-    if (this.#options.version === 1) return Number.isSafeInteger(ms);
-    return ms >= timeRange.startMs && ms < timeRange.endMs;
+    return this.#options.version === 1 ? Number.isSafeInteger(ms) : isReadableTime(ms);
   }
 
   #writePlainValue(value: Uint8Array, cells: unknown[]): void {

@@ -91,7 +91,11 @@ export class SchemaColumns {
     }
     // Queries of a version 1 destination rely on each row having only its own version's columns.
     const readers = this.#options.version === 1 ? [] : readersOf(message, all);
-    return this.#bind(struct, message.shape, readers);
+    // The history's copy of the message also has the aliases of earlier versions.
+    const own = all.find(
+      ({ name, version }) => name === message.name && version === message.version,
+    );
+    return this.#bind(struct, (own ?? message).shape, readers);
   }
 
   /** Two subjects have no common order, so they cannot share names. */

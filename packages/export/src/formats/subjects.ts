@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { BoundedMap } from "@sordini/base";
 import { type RecordSide, SordiniError } from "@sordini/client";
 import type { Framed } from "@sordini/schemas/record-codecs";
-import type { TypedMessage } from "@sordini/schemas/typed";
+import type { Shape, TypedMessage } from "@sordini/schemas/typed";
 import * as v from "valibot";
 import { readDocument } from "../documents.ts";
 import type { FormatOptions, TopicCodecs } from "./topic-codecs.ts";
@@ -112,13 +112,33 @@ export class Subjects {
         const { id } = await registry.getVersion(subject, version, options);
         const codec = await this.#codecs.load(id, subject);
         const typed = typeof codec === "string" ? [] : codec.typed().messages;
-        messages = typed.map((message) => ({ ...message, version }));
+        messages = typed.map((message) => {
+          const previous = history.findLast(({ name }) => name === message.name);
+          return { ...message, shape: withEarlierNames(message.shape, previous?.shape), version };
+        });
         this.#versions.set(key, messages);
       }
       history.push(...messages);
     }
     return history;
   }
+}
+
+/** Adds the aliases that fields had in the previous version, so that a chain of renames holds. */
+function withEarlierNames(shape: Shape, previous: Shape | undefined): Shape {
+  if ("item" in shape && previous && "item" in previous) {
+    return { ...shape, item: withEarlierNames(shape.item, previous.item) };
+  }
+  if (shape.kind !== "record" || previous?.kind !== "record") return shape;
+  const earlier = new Map(previous.fields);
+  const fields = shape.fields.map(([name, field]): [string, Shape] => {
+    const { aliases = [] } = field;
+    const before = earlier.get([name, ...aliases].find((each) => earlier.has(each)) ?? name);
+    const inner = withEarlierNames(field, before);
+    if (!before?.aliases?.length) return [name, inner];
+    return [name, { ...inner, aliases: [...new Set([...aliases, ...before.aliases])] }];
+  });
+  return { ...shape, fields };
 }
 
 /** Several partitions look a subject up at the same time, and may finish in any order. */

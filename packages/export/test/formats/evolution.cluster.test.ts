@@ -64,6 +64,29 @@ describe("a changed schema", () => {
     ]);
   });
 
+  test("follows a field through several renames, whose aliases are dropped later", async () => {
+    const names = [["a"], ["b", "a"], ["c", "b"], ["c"]];
+    const schemas = names.map(([name, ...aliases]) =>
+      row(
+        { name, type: "int", aliases },
+        { name: "s", type: stop({ name, type: "int", aliases }) },
+        { name: `n${aliases.length}`, type: ["null", "int"], default: null },
+      ),
+    );
+    const values = { fresh: [] as Uint8Array[], continued: [] as Uint8Array[] };
+    for (const [topic, encoded] of Object.entries(values)) {
+      for (const [index, schema] of schemas.entries()) {
+        const [name] = names[index]!;
+        const { encode } = await lake.register(`${topic}-value`, schema);
+        encoded.push(encode(JSON.stringify({ [name!]: 1, s: { [name!]: 2 } })));
+        if (topic === "continued") await lake.exportValues(topic, encoded.slice(-1));
+      }
+    }
+    await lake.exportValues("fresh", values.fresh);
+    expect(await lake.select("fresh", "c, s.c")).toEqual(names.map(() => ["1", "2"]));
+    expect(await lake.select("continued", "a, s.a")).toEqual(names.map(() => ["1", "2"]));
+  });
+
   test("applies to older rows as soon as a running exporter meets the new version", async () => {
     const one = await lake.register("running-value", first);
     const format = await lake.formatOf("running");
