@@ -22,7 +22,15 @@ describe("a refusal names an option that loads the file", () => {
     ["a,b\nx,1\nTotal,1", "", "--totals keep", '{"a":"Total","b":1}'],
     ["a,b\n1,$5\n2,$7\n,$12", "", "--totals skip", '{"a":2,"b":"$7"}'],
     ["a;b\n1;0,1\n2;0,2\nSumme;0,3", "", "--totals skip", '{"a":2,"b":0.2}'],
-    ["a,b\nx,1.5\ny,2\nz,4\nΣύνολο,7.5", "", "--totals skip", '{"a":"z","b":4}'],
+    ["a,b\nx,10.4\ny,50.8\nTotal sales,61.3", "", "--totals skip", '{"a":"y","b":50.8}'],
+    ["a,b\nx,10.4\nGesamt,61.3", "", "--totals skip", '{"a":"x","b":10.4}'],
+    ["a,b\nx,4\nTotal,4\nAverage,4\nSource: shop,", "", "--totals skip", '{"a":"x","b":4}'],
+    ["a,b\nTotal,4\nx,4", "", "--totals skip", '{"a":"x","b":4}'],
+    ["a,b\nx,N/A\ny,NA\nz,None", "", "--null NA --null None", '{"a":"z","b":null}'],
+    ["t\n1/13/26", "--time-field t", "--date-order mdy", '{"t":"2026-01-13"}'],
+    ["t\n13-Jan-99", "--time-field t", "--date-order dmy", '{"t":"1999-01-13"}'],
+    ["t\n1767600000000\n946684800", "--time-field t", "--time-unit ms", '{"t":946684800}'],
+    ["t\n915148800000", "--time-field t", "--time-unit ms", '{"t":915148800000}'],
     ["a,b\nx,NA", "", "--null NA", '{"a":"x","b":null}'],
     ["a,b\nx,NA", "", "--types b=text", '{"a":"x","b":"NA"}'],
     ["a,b\n1,12345", { last: { b: "01234" } }, "--types b=text", '{"a":1,"b":"12345"}'],
@@ -38,7 +46,7 @@ describe("a refusal names an option that loads the file", () => {
     ["a,b\nx,1\ny", "", "--bad-rows pad", '{"a":"y","b":null}'],
     ["a,b\nx,1\ny,2,3", "", "--bad-rows skip", '{"a":"x","b":1}'],
     ["a,b\nx,1\na,b", "", "--bad-rows skip", '{"a":"x","b":1}'],
-    ["t,b\n2026-01-05,x\nNA,y", "--time-field t", "--bad-rows skip", '{"t":"2026-01-05","b":"x"}'],
+    ["t\n2026-01-05\nsoon", "--types t=date", "--null soon", '{"t":null}'],
     ["t\n2025-11-02 01:30", york, "--clock-change earlier", '{"t":"2025-11-02T01:30:00-04:00"}'],
     ["t\n2025-11-02 01:30", york, "--clock-change later", '{"t":"2025-11-02T01:30:00-05:00"}'],
     ["t\n2026-03-08 02:30", york, "--clock-change later", '{"t":"2026-03-08T03:30:00-04:00"}'],
@@ -66,13 +74,52 @@ describe("a refusal names an option that loads the file", () => {
 test.each([
   "id\n1\n2\n3",
   "a,b\nx,100\ny,200\nz,300",
-  "firm,sales\nShell,5\nBP,7\nTotal,3",
-  "sex,n\nF,1\nTotal,1\nM,2\nTotal,2",
+  "id,qty\na,100\nb,100\nc,100\nd,300",
+  `film,year\nUp,2009\nTotal Recall,1990${"\nHer,2013".repeat(5)}`,
+  "rating,n\nGood,2\nAverage,1\nTotally bad,3",
+  ",0,1\n0,12,5.5",
+  "land,1/22/20,0-4,65+\nx,1,2,3",
   "country,2019,2020\nx,1,2",
   "q1,x2,co2 (t)\n1,2,3",
   "email,price $\na@b.de,$5",
 ])("%j needs no option", async (content) => {
   expect(await values(content)).toHaveLength(content.split("\n").length - 1);
+});
+
+test.each([
+  "Ann,12\nBob,-",
+  "Ann,ann@x.org\nBob,bob@x.org\nCy,unknown",
+  "Ann,$12.50\nBob,free",
+  "Ann,1999\nBob,2500",
+  ",12,5.5\nb,3,4",
+  "Ann,+49 30 1234\nBob,(030) 555-12",
+  "Ann,555-123-4567\nBob,5551234568",
+  "Ann,2026-01-05\nBob,soon\nCy,2026-01-06",
+])("the first row of %j looks like data", (content) =>
+  expect(values(content)).rejects.toThrow("--header-line 0"),
+);
+
+test("--totals skip leaves out subtotals too", async () => {
+  const content = `a,b\nx,1\nNorth Total,1\n${"y,1\n".repeat(6)}Grand Total,7`;
+  expect(await values(content, flags("--totals skip"))).toHaveLength(7);
+});
+
+test("--bad-rows skip refuses a file without a good row, and skips no cell", async () => {
+  const options = flags("--bad-rows skip --types b=number");
+  await expect(values("a,b\nx,1,2\ny", options)).rejects.toThrow("has only bad rows");
+  await expect(values("a,b\nx,1\ny,z", options)).rejects.toThrow("--null z");
+});
+
+test("--encoding refuses a file that is UTF-8", async () => {
+  const files = [Buffer.from("a\nMüller", "latin1"), "a\nMiller", "a\nMüller"];
+  const options = flags("--encoding windows-1252");
+  expect((await read(files.slice(0, 2), options)).records).toHaveLength(2);
+  await expect(read(files, options)).rejects.toThrow("Load it separately");
+});
+
+test("--types date keeps every time of day", async () => {
+  const cells = ["2026-01-05T00:00:00+09:00", "2026-01-05T01:00:00+09:00"];
+  expect(await column(cells, flags("--types a=date"))).toEqual(cells.map((cell) => `"${cell}"`));
 });
 
 test("--totals skip leaves the last row of a file without totals", async () => {
@@ -95,6 +142,7 @@ test("a missing value is null, except in text", async () => {
   expect(await column(["true", "NA"])).toEqual(["true", "null"]);
   expect(await column(["2026-01-05", "NA"])).toEqual(['"2026-01-05"', "null"]);
   expect(await column(["DE", "NA"])).toEqual(['"DE"', '"NA"']);
+  expect(await values("a,b\nNan,Null")).toEqual(['{"a":"Nan","b":"Null"}']);
   expect(await column(["NULL"])).toEqual(["null"]);
   expect(await column(["NA"], { last: { a: "DE" } })).toEqual(['"NA"']);
   expect(await column(["NA"], { last: { a: 7 } })).toEqual(["null"]);
@@ -125,12 +173,13 @@ test("--time-zone applies only to the column that it is for", async () => {
 });
 
 test("the Unix times of a column have one unit", async () => {
-  expect(await times(["915148800000", "1078099200000", "-1"])).toEqual([
+  expect(await times(["915148800000", "1078099200000", "0"])).toEqual([
     "1999-01-01T00:00:00.000Z",
     "2004-03-01T00:00:00.000Z",
-    "1969-12-31T23:59:59.999Z",
+    "1970-01-01T00:00:00.000Z",
   ]);
   await expect(times(["1799854200", "915148800000"])).rejects.toThrow("--time-unit");
+  await expect(times(["46391.5"])).rejects.toThrow(/^(?!.*--time-unit).*spreadsheet/);
 });
 
 describe("--items", () => {

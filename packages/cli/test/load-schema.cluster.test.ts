@@ -52,7 +52,7 @@ describe("--register-schema", () => {
     expect(await topic.load(`${header}\n01234,12,2026-01-05,`, flag)).toContain("version 1");
     expect(await topic.properties()).toEqual({
       "Zip Code": { type: ["null", "string"] },
-      "fare €": { type: ["integer", "null"] },
+      "fare €": { type: ["null", "number"] },
       day: { type: ["null", "string"], format: "date" },
     });
     expect(await topic.load(`${header}\n10115,NA,,`, flag)).toContain("version 1");
@@ -63,31 +63,64 @@ describe("--register-schema", () => {
     expect(await topic.properties()).toMatchObject({
       "fare €": { type: ["null", "number"] },
       day: { format: "date" },
-      tip: { type: ["integer", "null"] },
+      tip: { type: ["null", "number"] },
     });
     expect(await topic.load("tip\n007", flag)).toContain("--types tip=text");
-    expect(await topic.load("tip\n007", flag, "--types", "tip=text")).toContain("version 3");
+    const asText = () => topic.load("tip\n007", flag, "--types", "tip=text");
+    const [, remedy = ""] = /sordini (schema .* NONE)/.exec(await asText()) ?? [];
+    await topic.run(...remedy.split(" "));
+    expect(await asText()).toContain("version 3");
+    expect(await topic.load("tip\n8", flag)).toContain("version 3");
+    expect((await topic.properties()).tip).toEqual({ type: ["null", "string"] });
     expect(await topic.values()).toEqual([
       '{"Zip Code":"01234","fare €":12,"day":"2026-01-05"}',
       '{"Zip Code":"10115","fare €":null,"day":null}',
       '{"Zip Code":"10117","fare €":7,"day":"2026-01-13"}',
       '{"Zip Code":"10119","fare €":9.50,"tip":1}',
       '{"tip":"007"}',
+      '{"tip":"8"}',
     ]);
   });
 
   test("describes nested JSON, which can grow too", async () => {
     const topic = await newTopic();
     const documents = [
-      '{"a":{"at":"2026-01-05T08:00:00Z"},"n":null,"l":[]}',
+      '{"a":{"at":"2026-01-05T08:00:00Z"},"l":[]}',
       '{"a":{"b":1},"n":2,"l":[{"c":1.0}]}',
     ];
     for (const document of documents) await topic.load(document, flag);
     expect(await topic.properties()).toMatchObject({
-      a: { properties: { at: { format: "date-time" }, b: { type: ["integer", "null"] } } },
+      a: { properties: { at: { format: "date-time" }, b: { type: ["null", "number"] } } },
       l: { items: { properties: { c: { type: ["null", "number"] } } } },
     });
     expect(await topic.values()).toEqual(documents);
+  });
+
+  test("text stays text, and dates stay dates", async () => {
+    const topic = await newTopic();
+    const first = "ref,code,day,at\nABC,2026-01-05,2026-01-05,2026-01-05 08:00";
+    await topic.load(first, flag, "--types", "code=text");
+    await topic.load("ref,code,at\n13.01.2026,01/02/2026,13.01.2026 09:00", flag);
+    expect((await topic.values())[1]).toBe(
+      '{"ref":"13.01.2026","code":"01/02/2026","at":"2026-01-13T09:00:00"}',
+    );
+    const timed = "day\n2026-01-06 08:15";
+    expect(await topic.load(timed)).toContain("--types day=text");
+    expect(await topic.load(timed, flag)).toContain("--types day=text");
+    expect(await topic.load('{"day":"soon"}', flag)).toContain("nothing was sent");
+    expect(await topic.load(timed, flag, "--types", "day=text")).toContain("version 2");
+  });
+
+  test("a JSON field is left out until it has a value, and then keeps its type", async () => {
+    const topic = await newTopic();
+    await topic.load('{"id":1,"tip":null,"n":null}\n{"id":9007199254740993,"n":1}', flag);
+    expect(await topic.properties()).toEqual({
+      id: { type: ["integer", "null"] },
+      n: { type: ["null", "number"] },
+    });
+    expect(await topic.load('{"tip":2.5}', flag)).toContain("version 2");
+    expect(await topic.load('{"tip":"x"}', flag)).toContain("nothing was sent");
+    expect((await topic.values())[0]).toBe('{"id":1,"n":null}');
   });
 
   test("registers nothing for a refused or empty file, and leaves another schema", async () => {
@@ -136,6 +169,9 @@ test("Unix times have the schema's unit, and a field agrees with its timestamp",
     expect(await topic.load(content, "--time-field", "at")).toContain("--time-unit s");
     await topic.load(content, "--time-field", "at", "--time-unit", "s");
   }
+  const mixed = "at\n1767600000000\n1767600000";
+  expect(await topic.load(mixed, "--time-field", "at")).toMatch(/nothing was sent\n.*--time-unit/);
+  expect(await topic.load("at\n46391")).toContain("spreadsheet");
   const days = (await topic.values()).map((value) => JSON.parse(value).at?.slice(0, 10));
   expect(days).toEqual(["1999-01-01", "1970-02-01", undefined, "2026-01-05", "2026-01-05"]);
   const stamps = (await recordsOf(client, topic.name)).map(({ timestampMs }) => timestampMs);

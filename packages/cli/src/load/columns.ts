@@ -4,8 +4,7 @@ import { parseJson, stringifyJson } from "@sordini/schemas/exact-json";
 import type { FieldKind, FieldType } from "@sordini/schemas/typed";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
-import { CellError, isMissing } from "./cells.ts";
-import { type Cell, shown } from "./input.ts";
+import { type Cell, isMissing, shown } from "./input.ts";
 import { type DecimalMark, marks, NumberColumn, numberJson } from "./numbers.ts";
 import type { LoadOptions } from "./options.ts";
 import { nameFinder } from "./source.ts";
@@ -29,10 +28,10 @@ export interface Expectation {
   readonly type: FieldType | undefined;
   /** The kinds that earlier loads gave the field. It is empty if they left it null. */
   readonly earlierKinds: readonly FieldKind[] | undefined;
-  /** Whether `earlierKinds` come from a schema, which also holds for cells such as 12345. */
-  readonly isRegistered: boolean;
-  readonly isTimeField: boolean;
+  /** Where the type or the earlier kinds come from, if not from a user's schema or from records. */
+  readonly origin: "--types" | "found schema" | undefined;
   readonly units: UnitSources;
+  readonly dateOrder: DateOrder | undefined;
 }
 
 const needsNoEscapes = /^[ !#-[\]-~]*$/;
@@ -54,34 +53,37 @@ export class Column {
   firstValue: Cell | null = null;
   firstMissing: Cell | null = null;
   missingCount = 0;
+  /** The first NA and None, which also mean Namibia, North America, or an answer in a survey. */
+  readonly doubtful = new Map<string, Cell>();
   #isBoolean = true;
 
   constructor(name: string, expectation: Expectation) {
-    const { type, isTimeField, units } = expectation;
+    const { type, units, dateOrder } = expectation;
+    const { isTimeField } = units;
     this.name = name;
     this.expectation = expectation;
     this.type = type ?? { kinds: [], isNullable: true };
     this.isTimeField = isTimeField;
     const { kinds } = this.type;
     const isDated = isTimeField || kinds.some((kind) => timeKinds.includes(kind));
-    this.dates = new DateColumn({ isDeclared: isDated, units });
+    this.dates = new DateColumn({ isDeclared: isDated, units, dateOrder });
     this.numbers = new NumberColumn({
       isDeclared: kinds.includes("number") && !kinds.includes("text"),
     });
   }
 
-  /** Takes note of a cell that is trimmed and not empty. Returns whether it has a value. */
-  observe(cell: Cell): boolean {
+  /** Takes note of a cell that is trimmed and not empty. */
+  observe(cell: Cell): void {
     if (isMissing(cell.text)) {
       this.firstMissing ??= cell;
       this.missingCount++;
-      return false;
+      if (cell.text === "NA" || cell.text === "None") this.doubtful.getOrInsert(cell.text, cell);
+      return;
     }
     this.firstValue ??= cell;
     this.#isBoolean &&= /^(?:true|false)$/i.test(cell.text);
     this.numbers.observe(cell);
     this.dates.observe(cell);
-    return true;
   }
 
   /** Whether nothing shows a type, so that all cells become null. */
@@ -96,8 +98,8 @@ export class Column {
     let found: FieldKind = this.dates.hasMisfit ? "text" : "date";
     if (this.numbers.misfits[mark] === null) found = "number";
     if (this.#isBoolean) found = this.firstValue === null ? "text" : "boolean";
-    const { earlierKinds, isRegistered } = this.expectation;
-    if (isRegistered && earlierKinds?.join() === "text" && found !== "date") return "text";
+    const { earlierKinds, origin } = this.expectation;
+    if (origin === "found schema" && earlierKinds?.join() === "text") return "text";
     if (kinds.length === 0 || kinds.includes(found)) return found;
     return kinds.includes("text") ? "text" : (kinds[0] as FieldKind);
   }
@@ -144,20 +146,20 @@ function checkEarlierKinds(settled: readonly Settled[]): void {
   const undeclared = settled.filter(({ column }) => column.type.kinds.length === 0);
   const changed = undeclared.filter(({ column, kind }) => {
     const { earlierKinds = [] } = column.expectation;
-    const stored = kind === "date" ? "text" : kind;
+    const stored = kind === "date" && !earlierKinds.includes(kind) ? "text" : kind;
     return column.firstValue !== null && earlierKinds.length > 0 && !earlierKinds.includes(stored);
   });
   if (changed[0] !== undefined) throw changeError(changed[0], changed);
   for (const { column } of undeclared) {
-    const { firstMissing: cell, isEmpty, expectation, name } = column;
-    if (cell === null || !isEmpty || expectation.earlierKinds !== undefined) continue;
-    // These also mean Namibia, North America, or an answer in a survey.
-    if (!/^(?:NA|None)$/i.test(cell.text)) continue;
+    const { doubtful, isEmpty, expectation, name } = column;
+    const [cell] = doubtful.values();
+    if (cell === undefined || !isEmpty || expectation.earlierKinds !== undefined) continue;
+    const nulls = Array.from(doubtful.keys(), (text) => `--null ${text}`).join(" ");
     throw errorIn(
       column,
       cell,
-      `the column has only ${shown(cell.text)}. If that is a missing value, add ` +
-        `--null ${cell.text}. If it is text, add --types ${shellQuote(`${name}=text`)}.`,
+      `the column has only cells such as ${shown(cell.text)}. For missing values, add ` +
+        `${nulls}. For text, add --types ${shellQuote(`${name}=text`)}.`,
     );
   }
 }
@@ -280,11 +282,11 @@ function conversionOf(column: Column, spelling: Spelling): Conversion {
 
 function converterOf(column: Column, spelling: Spelling): (text: string) => string {
   const { kind, mark, unit, zone } = spelling;
-  const { type, dates, isTimeField } = column;
+  const { name, type, dates, isTimeField, expectation } = column;
   const refuse = (text: string, expected: string): never => {
     const meaning = type.isNullable ? "a missing value" : "the field's default, if it has one";
     const advice = /\d/.test(text) ? "" : `. For ${meaning}, add --null ${shellQuote(text)}`;
-    throw new CellError(`${shown(text)} is not ${expected}${advice}`);
+    throw new UserError(`${shown(text)} is not ${expected}${advice}`);
   };
   switch (kind) {
     case "text":
@@ -313,9 +315,13 @@ function converterOf(column: Column, spelling: Spelling): (text: string) => stri
       return (text) => {
         const time = dates.read(text, spelling);
         const { date, clock, offset } = time;
-        const isDeclared = type.kinds.length > 0;
+        const isDeclared = type.kinds.length > 0 && expectation.origin !== "--types";
         if (kind === "date" && (clock === null || (isDeclared && clock === "00:00:00")))
           return `"${date}"`;
+        if (kind === "date" && isDeclared && expectation.origin === "found schema") {
+          const option = `--register-schema --types ${shellQuote(`${name}=text`)}`;
+          refuse(text, `a date alone, as in the topic's schema. To change the type, add ${option}`);
+        }
         const isZoned = zone.name !== undefined || (isTimeField && !isDeclared);
         if (kind === "date" && isZoned) return `"${zone.instantOf(time)}"`;
         if (kind !== "date" && unit !== null && unixTime.test(text)) return `"${date}T${clock}"`;

@@ -1,11 +1,11 @@
 // Makes one JSON object of each row of CSV files.
+import { shellQuote } from "@sordini/base/commands";
 import type { FieldKind } from "@sordini/schemas/typed";
 import { messageOf, UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { printable } from "../output/printable.ts";
-import { CellError } from "./cells.ts";
 import { Column, type Conversion, conversionsOf, type Expectation } from "./columns.ts";
-import { rowGroups, skipAdvice, type Table, tableOf } from "./csv.ts";
+import { rowGroups, type Table, tableOf } from "./csv.ts";
 import { isFilled, type Row } from "./header.ts";
 import { type Input, shown } from "./input.ts";
 import {
@@ -17,7 +17,7 @@ import {
   type SourceOptions,
   type Visitor,
 } from "./source.ts";
-import { Totals } from "./totals.ts";
+import { footerRowsMax, Totals } from "./totals.ts";
 
 interface Layout {
   readonly table: Table;
@@ -25,8 +25,7 @@ interface Layout {
   readonly columns: readonly Column[];
   readonly keyAt: number | null;
   readonly timeAt: number | null;
-  /** The line of the totals that are left out, or null. */
-  totalsLine: number | null;
+  readonly totals: Totals;
 }
 
 /** Reads all files once, to choose types that fit every row of every file. */
@@ -57,23 +56,11 @@ export async function csvSource(source: SourceOptions): Promise<Source> {
       const layout = layouts.get(input);
       if (layout === undefined) return;
       const recordOf = rowReader(layout, conversions, source);
-      let skippedCount = 0;
-      let firstSkipped = Infinity;
-      const skip = (line: number): void => {
-        skippedCount++;
-        firstSkipped = Math.min(firstSkipped, line);
-      };
-      for await (const rows of rowGroups(layout.table, skip)) {
+      for await (const rows of rowGroups(layout.table, () => {})) {
         for (const row of rows) {
-          if (row.line === layout.totalsLine) continue;
-          const record = recordOf(row);
-          if (record === null) skip(row.line);
-          else visit(record, row.line);
+          if (!layout.totals.lines.has(row.line)) visit(recordOf(row), row.line);
         }
       }
-      if (skippedCount === 0) return;
-      const skipped = `${counted(skippedCount, "bad row")}, starting with line ${firstSkipped}`;
-      print(`warning: ${printable(input.name)}: skipped ${skipped}`);
     },
   };
 }
@@ -130,29 +117,30 @@ function layoutOf(table: Table, known: Map<string, Column>, source: SourceOption
     column.delimiters.add(table.delimiter);
     return column;
   });
-  return { table, columns, keyAt, timeAt, totalsLine: null };
+  return { table, columns, keyAt, timeAt, totals: new Totals() };
 }
 
 function expectationOf(name: string, isTimeField: boolean, source: SourceOptions): Expectation {
-  const { types, options, isSchemaFound, lastValues } = source;
+  const { types, options, found, lastValues } = source;
   const field = types.value?.fields?.get(name);
   const chosen = options.types?.get(findName(name, [...options.types.keys()]) ?? "");
+  const declared = source.declaredTimeAt([name])?.unit;
+  const units = { declared, chosen: options.timeUnit, isTimeField };
+  const common = { units, dateOrder: options.dateOrder, earlierKinds: undefined };
+  if (chosen !== undefined && (found !== null || field?.kinds.join() !== chosen)) {
+    const type = { kinds: [chosen], isNullable: field?.isNullable ?? true };
+    return { ...common, type, origin: "--types" };
+  }
+  if (found === null || field === undefined) {
+    const earlierKinds = lastValues.get(name)?.flatMap(kindsOf);
+    return { ...common, type: field, earlierKinds, origin: undefined };
+  }
+  const origin = "found schema";
+  if (field.kinds.some((kind) => kind === "date" || kind === "timestamp"))
+    return { ...common, type: field, origin };
   // A found schema only records what earlier files had, so it must not turn 01234 into 1234.
-  const isRegistered =
-    isSchemaFound && field?.kinds.some((kind) => kind === "date" || kind === "timestamp") === false;
-  const type = isRegistered ? undefined : field;
-  const units = {
-    declared: source.declaredTimeAt([name])?.unit,
-    chosen: isTimeField ? options.timeUnit : undefined,
-    fallback: options.timeUnit,
-  };
-  return {
-    type: chosen ? { kinds: [chosen], isNullable: type?.isNullable ?? true } : type,
-    earlierKinds: isRegistered ? field?.kinds : lastValues.get(name)?.flatMap(kindsOf),
-    isRegistered: isRegistered && chosen === undefined,
-    isTimeField,
-    units,
-  };
+  const earlierKinds = found.hasTimesIn(name) ? (["date"] as const) : field.kinds;
+  return { ...common, type: undefined, earlierKinds, origin };
 }
 
 function kindsOf(value: unknown): FieldKind[] {
@@ -162,55 +150,58 @@ function kindsOf(value: unknown): FieldKind[] {
   return [typeof value === "boolean" ? "boolean" : "json"];
 }
 
-/** Shows each row to its columns. The last one waits, because it may hold the totals. */
+/** Shows each row to its columns. The last ones wait, because they may be a footer. */
 async function observeRows(layout: Layout, { options, print }: SourceOptions): Promise<void> {
-  const { columns, table } = layout;
+  const { columns, table, totals } = layout;
   const { input } = table;
-  const totals = new Totals();
-  const observe = ({ cells, line }: Row): void => {
+  const waiting: Row[] = [];
+  const observeNext = (): void => {
+    const row = waiting.shift() as Row;
+    const { cells, line } = row;
+    if (options.totals !== "keep" && totals.add(row, waiting.length)) {
+      if (options.totals === "skip") return;
+      const advice = "To leave out such rows, add --totals skip. To load them, add --totals keep.";
+      throw input.errorAt(line, `looks like a row of totals. ${advice}`);
+    }
     for (let at = 0; at < columns.length; at++) {
       const text = cells[at]?.trim() ?? "";
-      const isEmpty = text === "" || options.null?.includes(text) === true;
-      const hasValue = !isEmpty && (columns[at] as Column).observe({ input, line, text });
-      totals.add(at, hasValue ? text : "");
+      if (text !== "" && !options.null?.includes(text)) columns[at]?.observe({ input, line, text });
     }
   };
-  let last: Row | undefined;
-  for await (const rows of rowGroups(table, () => {})) {
-    for (const row of rows) {
-      if (last !== undefined) observe(last);
-      last = row;
-    }
+  let badCount = 0;
+  let firstBad = 0;
+  const skip = (line: number): void => {
+    if (badCount++ === 0) firstBad = line;
+  };
+  for await (const rows of rowGroups(table, skip)) {
+    for (const row of rows) if (waiting.push(row) > footerRowsMax) observeNext();
   }
-  if (last === undefined) return;
-  if (options.totals === "keep" || !totals.areIn(last)) {
-    if (options.totals !== "keep" && totals.hasLabelIn(last)) {
-      print(`${printable(input.name)}: line ${last.line} is loaded, because it holds no sums`);
-    }
-    return observe(last);
-  }
-  if (options.totals === undefined) {
-    const advice = "To leave it out, add --totals skip. To load it too, add --totals keep.";
-    throw input.errorAt(last.line, `holds the sums of the rows above it. ${advice}`);
-  }
-  layout.totalsLine = last.line;
-  print(`${printable(input.name)}: skipped the totals on line ${last.line}`);
+  const name = printable(input.name);
+  if (badCount > 0 && waiting.length === 0)
+    throw new UserError(`${name} has only bad rows. Remove --bad-rows to see what is wrong.`);
+  while (waiting.length > 0) observeNext();
+  if (badCount > 0)
+    print(
+      `warning: ${name}: skipped ${counted(badCount, "bad row")}, starting with line ${firstBad}`,
+    );
+  const [first] = totals.lines;
+  if (first !== undefined)
+    print(
+      `${name}: skipped ${counted(totals.lines.size, "row")} of totals, starting with line ${first}`,
+    );
 }
 
-/** The function returns null for a row that `--bad-rows` leaves out. */
 function rowReader(
   layout: Layout,
   byColumn: ReadonlyMap<Column, Conversion>,
   source: SourceOptions,
 ) {
   const { table, columns, keyAt, timeAt } = layout;
-  const { header: headers, partition, fixedKey, null: nulls, badRows } = source.options;
+  const { header: headers, partition, fixedKey, null: nulls } = source.options;
   const conversions = columns.map((column) => byColumn.get(column));
-  // Null would give a field of a found schema a type that its first value then has to change.
+  // A found schema has no field for a column that has never had a value.
   const prefixes = columns.map(({ name, isEmpty, expectation }) =>
-    source.isSchemaFound && isEmpty && !expectation.isRegistered
-      ? null
-      : `${JSON.stringify(name)}:`,
+    source.found && isEmpty && !expectation.origin ? null : `${JSON.stringify(name)}:`,
   );
   const keyType = source.types.key;
   // A key keeps the spelling of its cell, unless its schema needs a number.
@@ -235,10 +226,15 @@ function rowReader(
       }
       return { key, value: `{${members}}`, headers, timestampMs, partition };
     } catch (error) {
-      const isSkippable = error instanceof CellError;
-      if (isSkippable && badRows === "skip") return null;
       const column = shown(table.names[at] ?? "");
-      const problem = messageOf(error) + (isSkippable ? `. ${skipAdvice}` : "");
+      const text = cells[at]?.trim() ?? "";
+      let problem = messageOf(error);
+      if (conversions[at]?.hasDates && !/\d/.test(text)) {
+        problem +=
+          at === timeAt
+            ? ". If some rows have no time, load the file without --time-field."
+            : `. For a missing value, add --null ${shellQuote(text)}`;
+      }
       throw table.input.errorAt(line, `, column ${column}: ${problem}`);
     }
   };

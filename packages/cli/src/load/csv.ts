@@ -45,7 +45,7 @@ export interface Table extends Dialect {
 const delimiters = [",", ";", "\t", "|"];
 const sampleLength = 256 * 1024;
 const cellsMax = 100_000;
-export const skipAdvice = "To leave out such rows, add --bad-rows skip.";
+const skipAdvice = "To leave out such rows, add --bad-rows skip.";
 
 /**
  * Reads the start of a file, and returns null if it is empty. Throws a UserError if its separator

@@ -1,5 +1,5 @@
 // `--register-schema` describes the values of a load in JSON Schema. Unlike Avro and Protobuf, it
-// allows any name, and keeps the digits of numbers. A later load only ever widens the schema.
+// allows any name, and keeps the digits of numbers. A field keeps its registered type.
 import type { Schema } from "@sordini/model/schemas";
 import {
   isArray,
@@ -11,6 +11,9 @@ import {
   stringifyJson,
 } from "@sordini/schemas/exact-json";
 import { UserError } from "../errors.ts";
+import { shown } from "./input.ts";
+import type { LoadOptions } from "./options.ts";
+import { findName } from "./source.ts";
 
 const $schema = "http://json-schema.org/draft-07/schema#";
 const $comment = "Found by sordini produce --register-schema, which widens it for later files.";
@@ -18,57 +21,113 @@ const fieldsMax = 2_000;
 const depthMax = 32;
 
 const date = /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])$/;
-const clock = /^T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d)$/;
+const clock = /^T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,9})?(Z|[+-]\d\d:\d\d)?$/;
+/** JSON Schema has no format for times without a zone, or for dates among times. */
+const times = "Dates and times in ISO 8601";
 
 /** The keywords that are written. */
 interface Keywords {
   readonly type: readonly string[];
   readonly format?: string;
+  readonly description?: string;
   readonly items?: Keywords;
   readonly properties?: Readonly<Record<string, Keywords>>;
 }
 
 /** All that was seen at one path of the values. */
 class Found {
+  /** The type "whole" stands for integers that a double holds exactly. */
   readonly types = new Set<string>();
-  /** The format of all strings, or null if they share none. */
+  /** What all strings are: "date", "date-time", `times`, or else null. */
   format: string | null = null;
   items: Found | undefined;
   readonly properties = new Map<string, Found>();
+  /** Whether an earlier load has settled the type. */
+  isSettled = false;
+  /** The type in `--types`. */
+  chosen: string | undefined;
 
-  static from({ type, format, items, properties = {} }: Keywords): Found {
+  static from({ type, format, description, items, properties = {} }: Keywords): Found {
     const found = new Found();
     for (const each of type) found.types.add(each);
-    found.format = format ?? null;
+    found.isSettled = found.hasValue;
+    found.format = format ?? description ?? null;
     found.items = items && Found.from(items);
     for (const [name, of] of Object.entries(properties)) found.properties.set(name, Found.from(of));
     return found;
   }
 
+  get hasValue(): boolean {
+    return this.types.size > Number(this.types.has("null"));
+  }
+
+  /** Takes note of a value other than null. Returns false if it would change a settled type. */
+  accept(type: string, format: string | null = null): boolean {
+    const { types } = this;
+    let shared = type === "string" ? format : this.format;
+    if (type === "string" && types.has(type) && format !== this.format)
+      shared = format && this.format && times;
+    const isNumber = type === "whole" || type === "integer" || type === "number";
+    const isKnown = isNumber ? types.has("number") || types.has("integer") : types.has(type);
+    if (this.isSettled && !(isKnown && shared === this.format)) {
+      if (this.chosen === undefined) return false;
+      // All cells of a chosen column have one type, so no value of this load needs the old one.
+      for (const each of types) if (each !== "null") types.delete(each);
+      this.isSettled = false;
+    }
+    this.format = types.has("string") || type === "string" ? shared : null;
+    types.add(type);
+    return true;
+  }
+
   /** Only a closed object can gain a property without breaking backward compatibility. */
   toJSON(): object {
     const { types, format, items, properties } = this;
-    const type = [...types].filter((each) => each !== "integer" || !types.has("number")).sort();
-    const object = { properties: Object.fromEntries(properties), additionalProperties: false };
-    return { type, format: format ?? undefined, items, ...(types.has("object") && object) };
+    // Whole numbers are often followed by decimals, so only long ids are integers.
+    const number = types.has("integer") && !types.has("number") ? "integer" : "number";
+    const named = types.values().map((type) => (/whole|integer/.test(type) ? number : type));
+    const fields = properties.entries().filter(([, field]) => field.hasValue);
+    const object = { properties: Object.fromEntries(fields), additionalProperties: false };
+    return {
+      type: [...new Set(named)].sort(),
+      [format === times ? "description" : "format"]: format ?? undefined,
+      items,
+      ...(types.has("object") && object),
+    };
+  }
+
+  /** Removes the fields that have only been null, which the schema leaves out. */
+  prune(value: Json): Json {
+    if (isArray(value)) return value.map((item) => (this.items as Found).prune(item));
+    if (!isObject(value)) return value;
+    const kept = new Map<string, Json>();
+    for (const [name, inner] of value) {
+      const field = this.properties.get(name) as Found;
+      if (field.hasValue) kept.set(name, field.prune(inner));
+    }
+    return kept;
   }
 }
 
-/** The narrowest schema that fits the topic's earlier loads and the values that are added. */
+/** The schema that fits the topic's earlier loads and the values that are added. */
 export class FoundSchema {
+  /** The fields that the added values have brought, with their names. */
+  readonly newFields = new Map<Found, string>();
   readonly #root: Found;
-  #fieldCount = 0;
+  readonly #chosen: LoadOptions["types"];
 
-  constructor(root: Found = new Found()) {
+  constructor(chosen: LoadOptions["types"], root: Found = new Found()) {
     this.#root = root;
+    this.#chosen = chosen;
+    for (const [name, field] of root.properties) field.chosen = this.#choiceFor(name);
   }
 
   /** Returns null unless the schema is exactly as a load has registered it. */
-  static of({ schema, schemaType }: Schema): FoundSchema | null {
+  static of({ schema, schemaType }: Schema, chosen: LoadOptions["types"]): FoundSchema | null {
     if (schemaType !== "JSON" || !schema.includes($comment)) return null;
     const sorted = (text: string) => stringifyJson(sortKeys(parseJson(text, "The schema")));
     try {
-      const found = new FoundSchema(Found.from(JSON.parse(schema) as Keywords));
+      const found = new FoundSchema(chosen, Found.from(JSON.parse(schema) as Keywords));
       return sorted(found.text) === sorted(schema) ? found : null;
     } catch (error) {
       // An edit has given a keyword another form.
@@ -81,46 +140,59 @@ export class FoundSchema {
     return JSON.stringify({ $schema, $comment, ...this.#root.toJSON() });
   }
 
-  /** Widens the schema for a value. Throws a UserError whose message continues "line 7". */
-  add(json: string): void {
-    this.#add(this.#root, parseJson(json, "has a value that"), 0);
+  /** Whether a field of strings without a format holds dates and times. */
+  hasTimesIn(name: string): boolean {
+    return this.#root.properties.get(name)?.format === times;
   }
 
-  #add(at: Found, value: Json, depth: number): void {
-    if (depth > depthMax || this.#fieldCount > fieldsMax) {
+  /** Widens the schema for a value. Throws a UserError whose message continues "line 7". */
+  add(json: string): void {
+    this.#add(this.#root, parseJson(json, "has a value that"), []);
+  }
+
+  /** Returns a value that was added, without the fields that have only been null. */
+  prune(json: string): string {
+    return stringifyJson(this.#root.prune(parseJson(json, "The value")));
+  }
+
+  #add(at: Found, value: Json, path: string[]): void {
+    if (path.length > depthMax || this.newFields.size > fieldsMax) {
       throw new UserError(
         `needs a schema with more than ${fieldsMax} fields or ${depthMax} levels. ` +
           "Load it without --register-schema.",
       );
     }
+    if (value === null) return void at.types.add("null");
+    const format = typeof value === "string" && at.chosen !== "text" ? formatOf(value) : null;
+    if (!at.accept(typeOf(value), format)) {
+      throw new UserError(
+        `has another type in ${shown(path.join(".") || "its value")} than the topic's schema. ` +
+          "Load it into a new topic, or change the type with `sordini schema register`.",
+      );
+    }
+    const descend = (inner: Found, step: string, part: Json): void => {
+      path.push(step);
+      this.#add(inner, part, path);
+      path.pop();
+    };
     if (isObject(value)) {
-      at.types.add("object");
-      for (const [name, field] of value) {
-        const inner = at.properties.get(name) ?? this.#newField(at, name);
-        this.#add(inner, field, depth + 1);
-      }
+      for (const [name, field] of value)
+        descend(at.properties.get(name) ?? this.#newField(at, name), name, field);
     } else if (isArray(value)) {
-      at.types.add("array");
       at.items ??= nullable();
-      for (const item of value) this.#add(at.items, item, depth + 1);
-    } else if (value instanceof JsonNumber) {
-      const { text } = value;
-      const isWhole = /^-?\d{1,19}$/.test(text);
-      const isLong =
-        isWhole && (text.length < 19 || BigInt.asIntN(64, BigInt(text)) === BigInt(text));
-      at.types.add(isLong ? "integer" : "number");
-    } else if (typeof value === "string") {
-      if (!at.types.has("string")) at.format = formatOf(value);
-      else if (at.format !== null && at.format !== formatOf(value)) at.format = null;
-      at.types.add("string");
-    } else {
-      at.types.add(value === null ? "null" : "boolean");
+      for (const item of value) descend(at.items, "[]", item);
     }
   }
 
   #newField(parent: Found, name: string): Found {
-    this.#fieldCount++;
-    return parent.properties.getOrInsert(name, nullable());
+    const field = parent.properties.getOrInsert(name, nullable());
+    field.chosen = this.#choiceFor(name);
+    this.newFields.set(field, name);
+    return field;
+  }
+
+  #choiceFor(name: string): string | undefined {
+    return this.#chosen?.get(findName(name, [...this.#chosen.keys()]) ?? "");
   }
 }
 
@@ -129,8 +201,19 @@ function nullable(): Found {
   return Found.from({ type: ["null"] });
 }
 
+function typeOf(value: Json): string {
+  if (isObject(value)) return "object";
+  if (isArray(value)) return "array";
+  if (!(value instanceof JsonNumber)) return typeof value;
+  const { text } = value;
+  if (!/^-?\d{1,19}$/.test(text)) return "number";
+  if (Number.isSafeInteger(Number(text))) return "whole";
+  return BigInt.asIntN(64, BigInt(text)) === BigInt(text) ? "integer" : "number";
+}
+
 function formatOf(text: string): string | null {
   if (!date.test(text.slice(0, 10))) return null;
   if (text.length === 10) return "date";
-  return clock.test(text.slice(10)) ? "date-time" : null;
+  const time = clock.exec(text.slice(10));
+  return time && (time[1] === undefined ? times : "date-time");
 }

@@ -1,6 +1,5 @@
 // Decides whether a row of CSV names the columns, and which names it gives them.
-import { isMissing } from "./cells.ts";
-import { type Input, shown } from "./input.ts";
+import { type Input, isMissing, shown } from "./input.ts";
 import { nameFinder } from "./source.ts";
 
 export interface Row {
@@ -10,14 +9,21 @@ export interface Row {
 
 export const titlesMax = 10;
 
-/** Values that differ in more than their digits. */
+const year = /^(?:19|20)\d\d$/;
+
+/** These are never names: numbers, prices, phone numbers, and addresses of email and the web. */
 const dataPatterns = [
-  /^[^\s@]+@[^\s@]+$/,
+  /^[+-]?(?:\p{Sc} ?)?-?\d[\d.,]*(?: ?\p{Sc})?$(?<!\.\d\d?\.\d{4})/u,
+  /^(?:\+|\(\d|0\d\d|\d{3}\D\d{3}\D)[\d ()./-]{4,}$/,
+  /^[^\s@]+@[^\s@.]+\.\p{L}[^\s@]*$/u,
   /^(?:https?:\/\/|www\.)/i,
+];
+
+/** These may be names, unless a cell below is of the same kind: ids, streets, booleans, months. */
+const kindPatterns = [
   /^(?=[a-f-]*\d)[\da-f-]{16,}$/i,
   /^\d+[a-z]? \p{L}[\p{L}.]* \p{L}|^\p{L}[\p{L} .-]{4,60} \d+[a-z]?, /u,
   /^(?:true|false)$/i,
-  /^(?:19|20)\d\d$/,
   /^(?:\d\d?[ -])?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[ .-]+\d/i,
 ];
 
@@ -39,10 +45,14 @@ export function checkIsHeader(header: Row, { input, below, fields }: Surrounding
   const findField = nameFinder(fields);
   const cells = header.cells.map((cell) => cell.trim());
   const known = cells.filter((cell) => findField(cell) !== undefined);
+  // Pandas numbers its columns, and leaves the name of its index empty.
+  const isNumbered = cells.every((cell, at) => cell === (at === 0 ? "" : `${at - 1}`));
+  const hasYears = cells.filter((cell) => year.test(cell)).length > 1;
   const datum = cells.find((cell, at) => {
-    // Pandas numbers its columns, and leaves the name of its index empty.
-    if (findField(cell) !== undefined || (cells[0] === "" && isFigure(cell))) return false;
-    return isData(cell, columnOf(below.slice(0, titlesMax), at));
+    if (isNumbered || findField(cell) !== undefined) return false;
+    const column = columnOf(below.slice(0, titlesMax), at);
+    if (!hasYears || !year.test(cell)) return isData(cell, column);
+    return column.length > 0 && column.every((one) => year.test(one));
   });
   if (datum !== undefined || (fields.length > 0 && known.length === 0)) {
     const reason = datum === undefined ? "no field of the topic's schema" : shown(datum);
@@ -69,14 +79,14 @@ export function checkIsHeader(header: Row, { input, below, fields }: Surrounding
   }
 }
 
-/** Plain words are names. A cell is data if it is spelled like the values below it. */
+/** Plain words are names. So are q1 and 2026-01, unless a cell below is spelled like them. */
 function isData(cell: string, column: readonly string[]): boolean {
-  const pattern = dataPatterns.find((each) => each.test(cell));
-  if (pattern !== undefined) return column.length > 0 && column.every((one) => pattern.test(one));
+  if (dataPatterns.some((pattern) => pattern.test(cell))) return true;
+  const kind = kindPatterns.find((pattern) => pattern.test(cell));
+  if (kind !== undefined) return column.some((one) => kind.test(one));
   if (column.length === 0 || !/\d/.test(cell)) return isFigure(cell);
-  const shapeOf = (text: string) => text.replaceAll(/^[+-]|[\d.,]+/g, "");
-  const isLike = (text: string) => /\d/.test(text) && shapeOf(text) === shapeOf(cell);
-  return isFigure(cell) ? isLike(column[0] as string) : column.every(isLike);
+  const shapeOf = (text: string) => text.replaceAll(/^[+-]|\d+(?:[.,]\d+)?/g, "");
+  return column.some((one) => /\d/.test(one) && shapeOf(one) === shapeOf(cell));
 }
 
 /** Returns the cells of a column that have a value. */

@@ -1,13 +1,15 @@
+import { isAscii } from "node:buffer";
 import { createReadStream } from "node:fs";
 import { type FileHandle, open, stat } from "node:fs/promises";
 import { addAbortSignal, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { bounded } from "@sordini/base";
+import { openTemporaryFile } from "@sordini/platform";
 import { decodeTextStream, TextError } from "@sordini/platform/text";
 import { UserError } from "../errors.ts";
 import { printable } from "../output/printable.ts";
 import { isGzip } from "../records/lines.ts";
-import { appendTo, temporaryFile } from "./spool.ts";
+import { appendTo, failTemporary } from "./spool.ts";
 
 const blockBytes = 64 * 1024;
 
@@ -20,6 +22,7 @@ export class Input implements AsyncDisposable {
   /** The copy of a pipe, or null for a regular file. */
   readonly #copy: FileHandle | null;
   readonly #stop: AbortSignal;
+  #isUtf8: Promise<boolean> | undefined;
 
   private constructor(
     file: Pick<Input, "name" | "sizeBytes">,
@@ -36,7 +39,7 @@ export class Input implements AsyncDisposable {
   static async open(path: string, stdin: () => Readable, stop: AbortSignal): Promise<Input> {
     const status = path === "-" ? null : await stat(path);
     if (status?.isFile()) return new Input({ name: path, sizeBytes: status.size }, null, stop);
-    const copy = await temporaryFile();
+    const copy = await openTemporaryFile().catch(failTemporary);
     try {
       const pipe = addAbortSignal(stop, status ? createReadStream(path) : stdin());
       for await (const bytes of pipe) appendTo(copy, bytes as Uint8Array);
@@ -76,6 +79,12 @@ export class Input implements AsyncDisposable {
 
   /** Yields the content as text. Without an `encoding`, it must be UTF-8 or start with a mark. */
   async *text(encoding: string | undefined): AsyncGenerator<string, void> {
+    if (encoding?.startsWith("utf-") === false && (await (this.#isUtf8 ??= this.#hasUtf8()))) {
+      throw new UserError(
+        `${this.name} is UTF-8, which --encoding ${encoding} would garble. ` +
+          "Load it separately, without that option.",
+      );
+    }
     try {
       yield* decodeTextStream(this.bytes(), this.name, { encoding });
     } catch (error) {
@@ -96,6 +105,23 @@ export class Input implements AsyncDisposable {
     await this.#copy?.close();
   }
 
+  /** Whether it is UTF-8 beyond ASCII, and has no byte order mark to override an encoding. */
+  async #hasUtf8(): Promise<boolean> {
+    const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+    let isPlain = true;
+    try {
+      for await (const bytes of this.bytes()) {
+        if (decoder.decode(bytes, { stream: true }).startsWith("\ufeff")) return false;
+        isPlain &&= isAscii(bytes);
+      }
+      decoder.decode();
+    } catch (error) {
+      if (error instanceof TypeError) return false;
+      throw error;
+    }
+    return !isPlain;
+  }
+
   async *#blocks(handle: FileHandle, start = 0): AsyncGenerator<Uint8Array, void> {
     for (let position = start; ;) {
       this.#stop.throwIfAborted();
@@ -114,6 +140,13 @@ export interface Cell {
   readonly input: Input;
   readonly line: number;
   readonly text: string;
+}
+
+const missing = new Set("NA N/A n/a #N/A <NA> NaN nan NULL null None \\N".split(" "));
+
+/** Whether a trimmed cell is how R, pandas, spreadsheets or databases spell a missing value. */
+export function isMissing(text: string): boolean {
+  return text.length <= 4 && missing.has(text);
 }
 
 /** Quotes a name or a value from a file for a message. */

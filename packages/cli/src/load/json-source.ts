@@ -65,8 +65,8 @@ function timeReader({ options, declaredTimeAt }: SourceOptions) {
   return (json: string, document: Document, path: readonly string[]) => {
     if (dates === undefined) {
       declared = declaredTimeAt(path);
-      const units = { declared: declared?.unit, chosen: timeUnit };
-      dates = new DateColumn({ isDeclared: true, units });
+      const units = { declared: declared?.unit, chosen: timeUnit, isTimeField: true };
+      dates = new DateColumn({ isDeclared: true, units, dateOrder });
     }
     const text = json.startsWith('"') ? (JSON.parse(json) as string).trim() : json;
     dates.observe({ input: document.input, line: document.line, text });

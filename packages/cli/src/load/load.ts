@@ -1,5 +1,6 @@
 // `sordini produce TOPIC FILE...` checks every record of every file, and only then sends them.
 import type { ClientApi, OutgoingRecord, Producer } from "@sordini/client";
+import { openTemporaryFile } from "@sordini/platform";
 import type { CompressionCodec } from "@sordini/records";
 import type { Context } from "../context.ts";
 import { messageOf, UserError } from "../errors.ts";
@@ -13,13 +14,13 @@ import { stopGraceMs } from "../records/produce-lines.ts";
 import { recordEncoding } from "../serdes/encode.ts";
 import { interruptible } from "../waiting/signals.ts";
 import { FoundSchema } from "./found-schema.ts";
-import { Input } from "./input.ts";
+import { Input, shown } from "./input.ts";
 import { lastValuesOf } from "./last-values.ts";
 import { lineSource } from "./line-source.ts";
 import type { LoadOptions } from "./options.ts";
 import { ChunkSender } from "./sender.ts";
 import type { Source, SourceOptions } from "./source.ts";
-import { Spool, temporaryFile } from "./spool.ts";
+import { failTemporary, Spool } from "./spool.ts";
 import { TopicRules } from "./topic-rules.ts";
 import { declaredTimesOf, Registration } from "./value-schema.ts";
 
@@ -56,7 +57,7 @@ export async function load(context: Context, request: LoadRequest): Promise<void
   await interruptible(context, async (stop) => {
     let sender: ChunkSender | null = null;
     try {
-      await using file = await temporaryFile();
+      await using file = await openTemporaryFile().catch(failTemporary);
       const spool = new Spool(file);
       const checking = { ...request, context, progress, print, spool, stop };
       const { count, ends, isCompacted, registration } = await check(checking);
@@ -66,8 +67,7 @@ export async function load(context: Context, request: LoadRequest): Promise<void
       const giveUp = () => void producer.close({ timeoutMs: 0 });
       stop.addEventListener("abort", () => setTimeout(giveUp, stopGraceMs).unref());
       for await (const chunk of spool.chunks()) {
-        registration?.complete(chunk);
-        await sender.send(chunk);
+        await sender.send(registration?.complete(chunk) ?? chunk);
         const left = count - sender.stored;
         progress.update(() => `${barOf(left, count)} sending`);
       }
@@ -160,11 +160,10 @@ async function encodingOf(checking: Checking, ends: readonly number[]) {
   const { client, topic, options, print, stop } = checking;
   const encoding = await recordEncoding({ client, topic, options, signal: stop });
   const { types, valueSchema } = encoding;
-  const found = valueSchema === null ? null : FoundSchema.of(valueSchema);
-  let registration: Registration | null = null;
-  if (options.registerSchema && (valueSchema === null || found !== null)) {
-    registration = new Registration(found ?? new FoundSchema());
-  } else if (options.registerSchema) {
+  let found = valueSchema === null ? null : FoundSchema.of(valueSchema, options.types);
+  if (options.registerSchema && valueSchema === null) found = new FoundSchema(options.types);
+  const registration = options.registerSchema && found !== null ? new Registration(found) : null;
+  if (options.registerSchema && found === null) {
     print(`${topic}-value has a schema that no load has found, which is used as it is`);
   }
   const isCompared = valueSchema === null && (options.input === "csv" || registration !== null);
@@ -182,16 +181,17 @@ async function encodingOf(checking: Checking, ends: readonly number[]) {
     try {
       return encoding.encode(record);
     } catch (error) {
-      const refusal = /^has a value that schema \d+ refuses.*(?= \(to write)/.exec(
-        messageOf(error),
-      );
-      if (found === null || refusal === null) throw error;
-      throw new UserError(`${refusal[0]}. To widen the schema, add --register-schema.`);
+      if (found === null || (options.input !== "csv" && options.input !== "json")) throw error;
+      // These throw if the key is at fault, or if a field changes its type.
+      found.add(encoding.encodeKey(record).value as string);
+      const [name] = found.newFields.values();
+      const what = name === undefined ? "a type" : `the field ${shown(name)}`;
+      throw new UserError(`has ${what} that the schema lacks. To add it, add --register-schema.`);
     }
   };
   const schema = {
     types,
-    isSchemaFound: found !== null || registration !== null,
+    found,
     declaredTimeAt: await declaredTimesOf(client, valueSchema),
     lastValues: last?.fields ?? new Map<string, unknown[]>(),
   };

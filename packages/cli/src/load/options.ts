@@ -78,10 +78,10 @@ export function withLoadOptions(command: Command): Command {
 function withCsvOptions(command: Command): Command {
   const mark = new Option("--decimal-mark <mark>", "The decimal mark of numbers in CSV");
   const quoting = new Option("--quoting <style>", "Whether quotes enclose cells (default: csv)");
-  const totals = new Option("--totals <action>", "What to do with a last row that holds the sums");
+  const totals = new Option("--totals <action>", "What to do with rows that hold totals");
   const badRows = new Option(
     "--bad-rows <action>",
-    "Fill short rows with empty cells, or leave out rows that do not fit",
+    "Fill short rows with empty cells, or leave out uneven rows",
   );
   return command
     .addOption(mark.choices([".", ","]))

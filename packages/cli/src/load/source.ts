@@ -1,6 +1,7 @@
 import type { OutgoingRecord } from "@sordini/client";
 import type { FieldType } from "@sordini/schemas/typed";
 import { UserError } from "../errors.ts";
+import type { FoundSchema } from "./found-schema.ts";
 import { type Input, shown } from "./input.ts";
 import type { LastValues } from "./last-values.ts";
 import type { LoadOptions } from "./options.ts";
@@ -22,8 +23,8 @@ export interface SourceOptions {
   readonly isFormatChosen: boolean;
   /** The types in the topic's schemas, or null for a side without a schema. */
   readonly types: Readonly<Record<"key" | "value", FieldType | null>>;
-  /** Whether the value schema is, or will be, the one that `--register-schema` maintains. */
-  readonly isSchemaFound: boolean;
+  /** The value schema, if it is or will be the one that `--register-schema` maintains. */
+  readonly found: FoundSchema | null;
   readonly declaredTimeAt: (path: readonly string[]) => DeclaredTime | undefined;
   /** The fields of the topic's last records, if it has no schema. */
   readonly lastValues: LastValues["fields"];

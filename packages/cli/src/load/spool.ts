@@ -1,10 +1,8 @@
 // The checked records of a load wait in a temporary file. So memory stays flat, and what is sent is
 // exactly what was checked, without a second parsing and encoding.
-import { randomUUID } from "node:crypto";
 import { appendFileSync } from "node:fs";
-import { type FileHandle, open, unlink } from "node:fs/promises";
+import type { FileHandle } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { ByteReader, ByteWriter } from "@sordini/base";
 import type { Bytes, OutgoingRecord } from "@sordini/client";
 import { messageOf, UserError } from "../errors.ts";
@@ -12,14 +10,6 @@ import type { Header } from "../records/line-formats.ts";
 
 const chunkRecordsMax = 10_000;
 const chunkBytesMax = 8 * 1024 * 1024;
-
-/** Creates a private file that has no name, so that it disappears even if the process is killed. */
-export async function temporaryFile(): Promise<FileHandle> {
-  const path = join(tmpdir(), `sordini-${randomUUID()}`);
-  const file = await open(path, "wx+", 0o600).catch(failTemporary);
-  await unlink(path);
-  return file;
-}
 
 /** Appends to a temporary file. It blocks, so that loops over records need no promises. */
 export function appendTo(file: FileHandle, bytes: Uint8Array): void {
@@ -30,7 +20,8 @@ export function appendTo(file: FileHandle, bytes: Uint8Array): void {
   }
 }
 
-function failTemporary(error: unknown): never {
+/** Explains why a temporary file cannot be opened or written. */
+export function failTemporary(error: unknown): never {
   throw new UserError(
     `cannot write a temporary file in ${tmpdir()}: ${messageOf(error)}. ` +
       "Set TMPDIR to a directory with room for the whole load.",

@@ -3,9 +3,15 @@
 import { BoundedMap } from "@sordini/base";
 import { DateTime } from "luxon";
 import { UserError } from "../errors.ts";
-import { CellError } from "./cells.ts";
 import { type Cell, shown } from "./input.ts";
-import { type TimeUnit, type UnitSources, UnixColumn, unixTime, unixToIso } from "./unix-times.ts";
+import {
+  numberAdvice,
+  type TimeUnit,
+  type UnitSources,
+  UnixColumn,
+  unixTime,
+  unixToIso,
+} from "./unix-times.ts";
 
 export type DateOrder = "dmy" | "mdy";
 
@@ -26,6 +32,7 @@ type Readings = Readonly<Record<DateOrder, string | null>>;
 export const cachedDaysMax = 50_000;
 
 const isoTime = /^\d{4}-\d\d-\d\d[T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,9})?Z?$/;
+const shortYear = /(?<=^(?:\d\d?|[a-z]+)[ ./-]\w+,?[ ./-])\d\d$/i;
 const clockPattern = String.raw`(\d\d?):([0-5]\d)(?::([0-5]\d)(?:[.,](\d{1,9}))?)?\s?([AP]M)?`;
 const offsetPattern = String.raw`(Z|UTC|GMT)?(?:([+-][01]\d)(?::?([0-5]\d))?(?: [A-Z]{3,4})?)?`;
 const gapPattern = String.raw`T|(?<=/\d{4}):|,?\s{1,9}(?:at )?`;
@@ -39,6 +46,12 @@ export interface DateSpelling {
   readonly order: DateOrder;
   /** The unit of Unix times, or null if numbers are not such times. */
   readonly unit: TimeUnit | null;
+}
+
+interface DateRules {
+  readonly isDeclared: boolean;
+  readonly units: UnitSources;
+  readonly dateOrder: DateOrder | undefined;
 }
 
 /** The dates of one column, which share their order of day and month. */
@@ -56,13 +69,15 @@ export class DateColumn {
   bareDate: Cell | null = null;
   readonly unix: UnixColumn;
   readonly #isDeclared: boolean;
+  readonly #allowsShortYears: boolean;
   readonly #days = new BoundedMap<string, Readings>(cachedDaysMax);
   /** The time field is read twice for each row: for the value, and for the timestamp. */
   #last: { readonly text: string; readonly time: Time } | null = null;
 
   /** Only a column that is declared to have times may have Unix times, 20270131 or 2027.1.31. */
-  constructor({ isDeclared, units }: { readonly isDeclared: boolean; units: UnitSources }) {
+  constructor({ isDeclared, units, dateOrder }: DateRules) {
     this.#isDeclared = isDeclared;
+    this.#allowsShortYears = units.isTimeField && dateOrder !== undefined;
     this.unix = new UnixColumn(units);
   }
 
@@ -92,17 +107,24 @@ export class DateColumn {
     const date = readings?.[order];
     if (parts && date) return date === parts.date ? parts : { ...parts, date };
     const refuse = (problem: string) => new UserError(`${shown(text)} ${problem}`);
-    if (/^\w\w?[ ./-]\w+[ ./-]\d\d\b/.test(text)) throw refuse("needs a year with four digits");
+    if (!this.#allowsShortYears && shortYear.test(parts?.date ?? "")) {
+      const advice =
+        "If the year comes last in --time-field, add --date-order mdy or --date-order dmy.";
+      throw refuse(`needs a year with four digits. ${advice}`);
+    }
     const invalid = "is not a valid date or time, such as 2027-01-31T14:30Z or 31 Jan 2027";
-    if (unixTime.test(text)) throw refuse(`${invalid}. For seconds since 1970, add --time-unit s.`);
+    if (unixTime.test(text)) throw refuse(`${invalid}. ${numberAdvice(text)}`);
     const problem = (readings?.dmy ?? readings?.mdy) ? `is not in the order ${order}` : invalid;
-    throw new CellError(`${shown(text)} ${problem}`);
+    throw refuse(problem);
   }
 
   #readings(text: string): Readings {
     let readings = this.#days.get(text);
     if (readings === undefined) {
-      readings = readDate(text, this.#isDeclared);
+      // A record's timestamp cannot be before 1970, which settles the century.
+      const withCentury = (year: string) => (year < "70" ? "20" : "19") + year;
+      const full = this.#allowsShortYears ? text.replace(shortYear, withCentury) : text;
+      readings = readDate(full, this.#isDeclared);
       // The key is copied, because a substring keeps its whole chunk of the file in memory.
       this.#days.set(Buffer.from(text).toString(), readings);
     }

@@ -49,8 +49,7 @@ export async function declaredTimesOf(
  */
 export class Registration {
   readonly #found: FoundSchema;
-  /** The first bytes of a value, which name its schema. */
-  #prefix: Uint8Array | null = null;
+  #id = 0;
 
   constructor(found: FoundSchema) {
     this.#found = found;
@@ -69,18 +68,27 @@ export class Registration {
     const schema = { schemaType: "JSON", schema: this.#found.text } as const;
     try {
       const { id, version } = await client.schemaRegistry().register(subject, schema);
-      this.#prefix = writeFrame(id, new Uint8Array());
+      this.#id = id;
       return `schema: version ${version} of ${subject} (id ${id})`;
     } catch (error) {
-      const isNarrower = isSdkError(error) && error.code === "INCOMPATIBLE_SCHEMA";
-      const command = cli("schema compatibility", [subject]);
-      const advice = isNarrower ? `. To allow wider versions, run: ${command} --set BACKWARD` : "";
+      const isRefused = isSdkError(error) && error.code === "INCOMPATIBLE_SCHEMA";
+      const advice = isRefused
+        ? ". To give a field one type in all records, load all files into a new topic. To change " +
+          `only later records, first run: ${cli("schema compatibility", [subject])} --set NONE`
+        : "";
       throw new UserError(`cannot register a schema for ${subject}: ${messageOf(error)}${advice}`);
     }
   }
 
-  /** Writes the registered id into the records that `encode` has made. */
-  complete(chunk: readonly OutgoingRecord[]): void {
-    for (const { value } of chunk) (value as Uint8Array).set(this.#prefix as Uint8Array);
+  /** Gives the records that `encode` has made the registered id, and only registered fields. */
+  complete(chunk: readonly OutgoingRecord[]): readonly OutgoingRecord[] {
+    const found = this.#found;
+    const prefix = writeFrame(this.#id, new Uint8Array());
+    for (const { value } of chunk) (value as Uint8Array).set(prefix);
+    if (found.newFields.keys().every(({ hasValue }) => hasValue)) return chunk;
+    return chunk.map((record) => {
+      const json = Buffer.from((record.value as Uint8Array).subarray(prefix.length)).toString();
+      return { ...record, value: writeFrame(this.#id, Buffer.from(found.prune(json))) };
+    });
   }
 }

@@ -28,7 +28,7 @@ export async function read(contents: readonly (string | Uint8Array)[], given: Op
     options,
     isFormatChosen: false,
     types: { key: null, value: null },
-    isSchemaFound: false,
+    found: null,
     declaredTimeAt: () => undefined,
     lastValues: new Map(Object.entries(given.last ?? {}).map(([field, value]) => [field, [value]])),
     print: (line) => notes.push(line),
