@@ -133,7 +133,7 @@ test("--columns keeps the first row, and skipped rows are counted", async () => 
     flags("--columns a,b --bad-rows skip"),
   );
   expect(records.map(({ value }) => value)).toEqual(['{"a":"x","b":1}', '{"a":"y","b":2}']);
-  expect(notes.at(-1)).toContain("skipped 1 bad row, starting with line 3");
+  expect(notes[0]).toContain("skipped 1 bad row, starting with line 3");
 });
 
 test("a missing value is null, except in text", async () => {

@@ -46,7 +46,7 @@ async function newTopic(fields?: object) {
 describe("--register-schema", () => {
   const flag = "--register-schema";
 
-  test("registers the types under any names, and only widens them for later files", async () => {
+  test("registers the types under any names, and keeps them for later files", async () => {
     const topic = await newTopic();
     const header = "Zip Code,fare €,day,tip";
     expect(await topic.load(`${header}\n01234,12,2026-01-05,`, flag)).toContain("version 1");
@@ -67,7 +67,7 @@ describe("--register-schema", () => {
     });
     expect(await topic.load("tip\n007", flag)).toContain("--types tip=text");
     const asText = () => topic.load("tip\n007", flag, "--types", "tip=text");
-    const [, remedy = ""] = /sordini (schema .* NONE)/.exec(await asText()) ?? [];
+    const [, remedy = ""] = /run: sordini (.* NONE)/.exec(await asText()) ?? [];
     await topic.run(...remedy.split(" "));
     expect(await asText()).toContain("version 3");
     expect(await topic.load("tip\n8", flag)).toContain("version 3");

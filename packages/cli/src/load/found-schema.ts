@@ -36,6 +36,8 @@ interface Keywords {
 
 /** All that was seen at one path of the values. */
 class Found {
+  /** The name of the innermost field, for messages. */
+  name = "";
   /** The type "whole" stands for integers that a double holds exactly. */
   readonly types = new Set<string>();
   /** What all strings are: "date", "date-time", `times`, or else null. */
@@ -47,13 +49,15 @@ class Found {
   /** The type in `--types`. */
   chosen: string | undefined;
 
-  static from({ type, format, description, items, properties = {} }: Keywords): Found {
+  static from({ type, format, description, items, properties = {} }: Keywords, name = ""): Found {
     const found = new Found();
+    found.name = name;
     for (const each of type) found.types.add(each);
     found.isSettled = found.hasValue;
     found.format = format ?? description ?? null;
-    found.items = items && Found.from(items);
-    for (const [name, of] of Object.entries(properties)) found.properties.set(name, Found.from(of));
+    found.items = items && Found.from(items, name);
+    for (const [key, of] of Object.entries(properties))
+      found.properties.set(key, Found.from(of, key));
     return found;
   }
 
@@ -67,8 +71,8 @@ class Found {
     let shared = type === "string" ? format : this.format;
     if (type === "string" && types.has(type) && format !== this.format)
       shared = format && this.format && times;
-    const isNumber = type === "whole" || type === "integer" || type === "number";
-    const isKnown = isNumber ? types.has("number") || types.has("integer") : types.has(type);
+    const isInteger = type === "whole" || type === "integer";
+    const isKnown = isInteger ? types.has("number") || types.has("integer") : types.has(type);
     if (this.isSettled && !(isKnown && shared === this.format)) {
       if (this.chosen === undefined) return false;
       // All cells of a chosen column have one type, so no value of this load needs the old one.
@@ -111,8 +115,8 @@ class Found {
 
 /** The schema that fits the topic's earlier loads and the values that are added. */
 export class FoundSchema {
-  /** The fields that the added values have brought, with their names. */
-  readonly newFields = new Map<Found, string>();
+  /** The fields that the added values have brought. */
+  readonly newFields: Found[] = [];
   readonly #root: Found;
   readonly #chosen: LoadOptions["types"];
 
@@ -147,7 +151,7 @@ export class FoundSchema {
 
   /** Widens the schema for a value. Throws a UserError whose message continues "line 7". */
   add(json: string): void {
-    this.#add(this.#root, parseJson(json, "has a value that"), []);
+    this.#add(this.#root, parseJson(json, "has a value that"), 0);
   }
 
   /** Returns a value that was added, without the fields that have only been null. */
@@ -155,8 +159,8 @@ export class FoundSchema {
     return stringifyJson(this.#root.prune(parseJson(json, "The value")));
   }
 
-  #add(at: Found, value: Json, path: string[]): void {
-    if (path.length > depthMax || this.newFields.size > fieldsMax) {
+  #add(at: Found, value: Json, depth: number): void {
+    if (depth > depthMax || this.newFields.length > fieldsMax) {
       throw new UserError(
         `needs a schema with more than ${fieldsMax} fields or ${depthMax} levels. ` +
           "Load it without --register-schema.",
@@ -166,28 +170,23 @@ export class FoundSchema {
     const format = typeof value === "string" && at.chosen !== "text" ? formatOf(value) : null;
     if (!at.accept(typeOf(value), format)) {
       throw new UserError(
-        `has another type in ${shown(path.join(".") || "its value")} than the topic's schema. ` +
+        `has another type in ${shown(at.name)} than the topic's schema. ` +
           "Load it into a new topic, or change the type with `sordini schema register`.",
       );
     }
-    const descend = (inner: Found, step: string, part: Json): void => {
-      path.push(step);
-      this.#add(inner, part, path);
-      path.pop();
-    };
     if (isObject(value)) {
       for (const [name, field] of value)
-        descend(at.properties.get(name) ?? this.#newField(at, name), name, field);
+        this.#add(at.properties.get(name) ?? this.#newField(at, name), field, depth + 1);
     } else if (isArray(value)) {
-      at.items ??= nullable();
-      for (const item of value) descend(at.items, "[]", item);
+      at.items ??= nullable(at.name);
+      for (const item of value) this.#add(at.items, item, depth + 1);
     }
   }
 
   #newField(parent: Found, name: string): Found {
-    const field = parent.properties.getOrInsert(name, nullable());
+    const field = parent.properties.getOrInsert(name, nullable(name));
     field.chosen = this.#choiceFor(name);
-    this.newFields.set(field, name);
+    this.newFields.push(field);
     return field;
   }
 
@@ -197,8 +196,8 @@ export class FoundSchema {
 }
 
 /** Every field allows null, so that an empty cell in a later file needs no new version. */
-function nullable(): Found {
-  return Found.from({ type: ["null"] });
+function nullable(name: string): Found {
+  return Found.from({ type: ["null"] }, name);
 }
 
 function typeOf(value: Json): string {

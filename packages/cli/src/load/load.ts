@@ -184,7 +184,7 @@ async function encodingOf(checking: Checking, ends: readonly number[]) {
       if (found === null || (options.input !== "csv" && options.input !== "json")) throw error;
       // These throw if the key is at fault, or if a field changes its type.
       found.add(encoding.encodeKey(record).value as string);
-      const [name] = found.newFields.values();
+      const name = found.newFields[0]?.name;
       const what = name === undefined ? "a type" : `the field ${shown(name)}`;
       throw new UserError(`has ${what} that the schema lacks. To add it, add --register-schema.`);
     }

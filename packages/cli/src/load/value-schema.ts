@@ -85,7 +85,7 @@ export class Registration {
     const found = this.#found;
     const prefix = writeFrame(this.#id, new Uint8Array());
     for (const { value } of chunk) (value as Uint8Array).set(prefix);
-    if (found.newFields.keys().every(({ hasValue }) => hasValue)) return chunk;
+    if (found.newFields.every(({ hasValue }) => hasValue)) return chunk;
     return chunk.map((record) => {
       const json = Buffer.from((record.value as Uint8Array).subarray(prefix.length)).toString();
       return { ...record, value: writeFrame(this.#id, Buffer.from(found.prune(json))) };
