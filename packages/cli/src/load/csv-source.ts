@@ -180,15 +180,11 @@ async function observeRows(layout: Layout, { options, print }: SourceOptions): P
   if (badCount > 0 && waiting.length === 0)
     throw new UserError(`${name} has only bad rows. Remove --bad-rows to see what is wrong.`);
   while (waiting.length > 0) observeNext();
-  if (badCount > 0)
-    print(
-      `warning: ${name}: skipped ${counted(badCount, "bad row")}, starting with line ${firstBad}`,
-    );
+  const report = (what: string, line: number) =>
+    `${name}: skipped ${what}, starting with line ${line}`;
+  if (badCount > 0) print(`warning: ${report(counted(badCount, "bad row"), firstBad)}`);
   const [first] = totals.lines;
-  if (first !== undefined)
-    print(
-      `${name}: skipped ${counted(totals.lines.size, "row")} of totals, starting with line ${first}`,
-    );
+  if (first !== undefined) print(report(`${counted(totals.lines.size, "row")} of totals`, first));
 }
 
 function rowReader(

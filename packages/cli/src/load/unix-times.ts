@@ -88,9 +88,10 @@ function likelyUnitOf(size: number): TimeUnit {
 
 /** Says what to do about a number that was not taken for a Unix time. */
 export function numberAdvice(text: string): string {
+  const unit = likelyUnitOf(Math.abs(Number(text)));
   return serialDate.test(text)
     ? "If it is a spreadsheet's serial date, format the column as dates, and save the file again."
-    : `If it counts from 1970, name its unit, such as --time-unit ${likelyUnitOf(Math.abs(Number(text)))}.`;
+    : `If it counts from 1970, name its unit, such as --time-unit ${unit}.`;
 }
 
 /** Returns the time in ISO 8601, with all its digits. Throws a UserError if it is out of range. */
