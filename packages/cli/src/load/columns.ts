@@ -7,7 +7,7 @@ import { counted } from "../output/amounts.ts";
 import { type Cell, isMissing, shown } from "./input.ts";
 import { type DecimalMark, marks, NumberColumn, numberJson } from "./numbers.ts";
 import type { LoadOptions } from "./options.ts";
-import { nameFinder } from "./source.ts";
+import { nameFinder } from "./names.ts";
 import { TimeZone } from "./time-zone.ts";
 import { DateColumn, type DateOrder, type DateSpelling } from "./times.ts";
 import { type UnitSources, unixTime } from "./unix-times.ts";

@@ -8,15 +8,8 @@ import { Column, type Conversion, conversionsOf, type Expectation } from "./colu
 import { rowGroups, type Table, tableOf } from "./csv.ts";
 import { isFilled, type Row } from "./header.ts";
 import { type Input, shown } from "./input.ts";
-import {
-  findName,
-  keyOf,
-  listed,
-  nameFinder,
-  type Source,
-  type SourceOptions,
-  type Visitor,
-} from "./source.ts";
+import { findName, nameFinder } from "./names.ts";
+import { keyOf, listed, type Source, type SourceOptions, type Visitor } from "./source.ts";
 import { footerRowsMax, Totals } from "./totals.ts";
 
 interface Layout {

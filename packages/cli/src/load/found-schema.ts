@@ -13,7 +13,7 @@ import {
 import { UserError } from "../errors.ts";
 import { shown } from "./input.ts";
 import type { LoadOptions } from "./options.ts";
-import { findName } from "./source.ts";
+import { findName } from "./names.ts";
 
 const $schema = "http://json-schema.org/draft-07/schema#";
 const $comment = "Found by sordini produce --register-schema, which widens it for later files.";

@@ -1,6 +1,6 @@
 // Decides whether a row of CSV names the columns, and which names it gives them.
 import { type Input, isMissing, shown } from "./input.ts";
-import { nameFinder } from "./source.ts";
+import { nameFinder } from "./names.ts";
 
 export interface Row {
   readonly line: number;

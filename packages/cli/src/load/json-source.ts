@@ -4,14 +4,8 @@ import { messageOf, UserError } from "../errors.ts";
 import { isConsumedRecord } from "../records/line-formats.ts";
 import { type Input, shown } from "./input.ts";
 import { compact, type Document, documentGroups, itemsAdvice, parseDocument } from "./json.ts";
-import {
-  findName,
-  keyOf,
-  listed,
-  type Source,
-  type SourceOptions,
-  type Visitor,
-} from "./source.ts";
+import { findName } from "./names.ts";
+import { keyOf, listed, type Source, type SourceOptions, type Visitor } from "./source.ts";
 import { TimeZone } from "./time-zone.ts";
 import { DateColumn } from "./times.ts";
 import { unixTime } from "./unix-times.ts";
