@@ -25,6 +25,12 @@ describe("a refusal names an option that loads the file", () => {
     ["a,b\nx,10.4\ny,50.8\nTotal sales,61.3", "", "--totals skip", '{"a":"y","b":50.8}'],
     ["a,b\nx,10.4\nGesamt,61.3", "", "--totals skip", '{"a":"x","b":10.4}'],
     ["a,b\nx,4\nTotal,4\nAverage,4\nSource: shop,", "", "--totals skip", '{"a":"x","b":4}'],
+    ["a,b\nx,10\ny,20\nz,5\nAll shops,35", "", "--totals skip", '{"a":"z","b":5}'],
+    ["# source: NOAA, 2026\n# units: ppm\ny,n\n1,2", "", "--header-line 3", '{"y":1,"n":2}'],
+    ["# made by us, today\na,b\nx,2", "", "--header-line 2", '{"a":"x","b":2}'],
+    ['a, b\n1, "x, y"', "", "--separator ', '", '{"a":1,"b":"x, y"}'],
+    ['a,b\n1,"101,102"', "", "--types b=text", '{"a":1,"b":"101,102"}'],
+    [Buffer.from("a\nChlo\x91", "latin1"), "", "--encoding macintosh", '{"a":"Chloë"}'],
     ["a,b\nTotal,4\nx,4", "", "--totals skip", '{"a":"x","b":4}'],
     ["a,b\nx,N/A\ny,NA\nz,None", "", "--null NA --null None", '{"a":"z","b":null}'],
     ["t\n1/13/26", "--time-field t", "--date-order mdy", '{"t":"2026-01-13"}'],
@@ -74,7 +80,7 @@ describe("a refusal names an option that loads the file", () => {
 test.each([
   "id\n1\n2\n3",
   "a,b\nx,100\ny,200\nz,300",
-  "id,qty\na,100\nb,100\nc,100\nd,300",
+  "id,qty\na,100\nb,100\nc,100\nd,301",
   `film,year\nUp,2009\nTotal Recall,1990${"\nHer,2013".repeat(5)}`,
   "rating,n\nGood,2\nAverage,1\nTotally bad,3",
   ",0,1\n0,12,5.5",
@@ -97,6 +103,11 @@ test.each([
   "Ann,2026-01-05\nBob,soon\nCy,2026-01-06",
 ])("the first row of %j looks like data", (content) =>
   expect(values(content)).rejects.toThrow("--header-line 0"),
+);
+
+test.each(["a,b\nx,10\ny,20\nz,30", "a,b\nw,0\nx,15\ny,\nz,15", "# a,b\nx,1", "#,b\n#1,1"])(
+  "%j raises no doubt",
+  async (content) => expect(await values(content)).toHaveLength(content.split("\n").length - 1),
 );
 
 test("--totals skip leaves out subtotals too", async () => {

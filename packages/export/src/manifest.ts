@@ -93,7 +93,7 @@ async function checkConditionalCreate(destination: Destination): Promise<void> {
   if (!(await create()) || !(await create())) return;
   throw new ExportError(
     `The store at ${destination.paths.documents} ignores "If-None-Match: *", so two exporters ` +
-      "could write the same records. Export to a directory or another store, or upgrade this one. " +
-      "Google Cloud Storage is not supported for this reason.",
+      "could write the same records. Export to a directory or another store, or upgrade this " +
+      "one. Google Cloud Storage is not supported for this reason.",
   );
 }

@@ -230,7 +230,9 @@ function markOf(column: Column): DecimalMark {
   if (other === undefined && (type.kinds.length > 0 || (isUsual && examples[mark]))) return mark;
   const { text } = example;
   const meanings = marks.map((each) => numberJson(text, each) ?? "text").join(" or ");
-  const advice = "Add --decimal-mark '.' for the first, or --decimal-mark ',' for the second.";
+  const advice =
+    "Add --decimal-mark '.' for the first, or --decimal-mark ',' for the second. " +
+    `If it is a list or a code, add --types ${shellQuote(`${column.name}=text`)}.`;
   throw errorIn(column, example, `${shown(text)} can mean ${meanings}. ${advice}`);
 }
 

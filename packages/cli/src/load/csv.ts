@@ -172,7 +172,7 @@ function choose<R extends Reading>(readings: readonly R[], input: Input): R {
   throw input.errorAt(header.line, `may be the header, below a title. ${advice}`);
 }
 
-function flagOf({ delimiter }: Reading): string {
+function flagOf({ delimiter }: Pick<Reading, "delimiter">): string {
   return `--separator '${delimiter.replace("\t", "\\t")}'`;
 }
 
@@ -255,7 +255,8 @@ function checkQuotes({ cells, line }: Row, table: Table): void {
   const { input, names, delimiter, newline } = table;
   if (table.isPadded && table.options.quoting !== "none") {
     if (cells.some((cell) => /^\s+"/.test(cell))) {
-      const advice = "Remove such spaces, or add --quoting none to keep the quotes as text.";
+      const flag = flagOf({ delimiter: `${delimiter[0]} ` });
+      const advice = `Add ${flag} to skip it, or --quoting none to keep the quotes as text.`;
       throw input.errorAt(line, `has a space before a quoted cell. ${advice}`);
     }
   }
@@ -286,7 +287,7 @@ function overflowIn(text: string, { delimiter, newline, quoteChar }: Dialect): n
       if (at < 0) return undefined;
       continue;
     }
-    isCellStart = character === delimiter || character === newline;
+    isCellStart = character === delimiter[0] || character === newline;
     if (character === newline) cells = 1;
     else if (isCellStart && ++cells > cellsMax) return at;
   }

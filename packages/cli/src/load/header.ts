@@ -42,6 +42,7 @@ export function checkIsHeader(header: Row, { input, below, fields }: Surrounding
     const problem = "is the header of `consume -o csv`, from which records cannot be restored";
     throw input.errorAt(header.line, `${problem}. ${advice}. To load plain rows, ${override}.`);
   }
+  checkIsNoComment(header, input, below);
   const findField = nameFinder(fields);
   const cells = header.cells.map((cell) => cell.trim());
   const known = cells.filter((cell) => findField(cell) !== undefined);
@@ -77,6 +78,20 @@ export function checkIsHeader(header: Row, { input, below, fields }: Surrounding
         `${override}. If it has units, add --header-line ${row.line} and --columns with the names.`,
     );
   }
+}
+
+/** NumPy writes its header as a comment, so a single one counts only above a row of names. */
+function checkIsNoComment(header: Row, input: Input, below: readonly Row[]): void {
+  const isComment = ({ cells }: Row): boolean => /^#\s*\S/.test(cells[0] ?? "");
+  const at = below.findIndex((row) => !isComment(row));
+  const next = below[at];
+  if (!isComment(header) || next === undefined) return;
+  if (at === 0 && namesAboveFigures(next, below.slice(1)) === 0) return;
+  throw input.errorAt(
+    header.line,
+    `looks like a comment. If line ${next.line} is the header, add --header-line ${next.line}. ` +
+      `If this line is, add --header-line ${header.line}.`,
+  );
 }
 
 /** Plain words are names. So are q1 and 2026-01, unless a cell below is spelled like them. */

@@ -90,8 +90,9 @@ export class Input implements AsyncDisposable {
     } catch (error) {
       if (!(error instanceof TextError)) throw error;
       throw new UserError(
-        `${error.message} Or name its encoding, such as --encoding windows-1252 for Excel in ` +
-          "Western languages. Others are windows-1250, windows-1251, shift_jis and utf-16le.",
+        `${error.message} Or name its encoding: in Western languages, Excel's plain CSV needs ` +
+          "--encoding windows-1252 from Windows, and --encoding macintosh from a Mac. " +
+          "Others are windows-1250, windows-1251, shift_jis and utf-16le.",
       );
     }
   }

@@ -145,8 +145,10 @@ function timeZones(text: string, previous: LoadOptions["timeZone"]): LoadOptions
 }
 
 function separator(text: string): string {
-  if (/^[^"\r\n]$/.test(unescaped(text))) return unescaped(text);
-  throw new InvalidArgumentError("Expected one character, such as ';' or '\\t'.");
+  if (/^[^"\r\n] ?$/.test(unescaped(text))) return unescaped(text);
+  throw new InvalidArgumentError(
+    "Expected one character, such as ';' or '\\t', or one and a space.",
+  );
 }
 
 function timeZone(text: string): string {

@@ -1,5 +1,6 @@
-// Notices the rows of a report that hold totals, by their labels.
+// Notices the rows of a report that hold totals, by their labels or their sums.
 import { isFilled, type Row } from "./header.ts";
+import { isMissing } from "./input.ts";
 import { numberJson } from "./numbers.ts";
 
 /** How many of the last rows may be totals and a footer. */
@@ -16,15 +17,17 @@ const footerLabel = /^(?:average|mean|count|source|notes?)\b/i;
 export class Totals {
   /** The lines of totals, and of the footer below them. */
   readonly lines = new Set<number>();
-  /** The sum of each column, for a last row without a label. Null if other rows lack one too. */
-  #sums: number[] | null = [];
+  /** The sum of each column, which is NaN for text, and how many cells have added to it. */
+  readonly #columns: { sum: number; count: number }[] = [];
+  /** Whether a row has had an empty first cell. */
+  #hasUnlabelled = false;
   #isInFooter = false;
 
   /** Returns whether the row holds totals. `rowsBelow` need not count beyond `footerRowsMax`. */
   add({ cells, line }: Row, rowsBelow: number): boolean {
     const text = cells.find(isFilled)?.trim() ?? "";
     const isNearEnd = rowsBelow < footerRowsMax;
-    const isAtEdge = isNearEnd || this.#sums?.length === 0;
+    const isAtEdge = isNearEnd || this.#columns.length === 0;
     const isLabelled = label.test(text) || (isAtEdge && edgeLabel.test(text));
     const isTotals =
       (isLabelled && cells.some((cell) => /\d/.test(cell))) ||
@@ -35,27 +38,27 @@ export class Totals {
     return isTotals;
   }
 
-  /** Returns true for a last row that has no label and holds a sum. A digit may do so by chance. */
+  /** Returns true for a last row with a sum. A digit may be one by chance, as may 10, 20 and 30. */
   #addUp(cells: readonly string[], isLast: boolean): boolean {
-    const sums = this.#sums;
-    if (sums === null) return false;
-    if (isFilled(cells[0] ?? "")) {
-      for (let at = 0; at < cells.length; at++) {
-        const sum = sums[at] ?? 0;
-        if (!Number.isNaN(sum)) sums[at] = sum + amountOf(cells[at] as string);
-      }
+    const countMin = isFilled(cells[0] ?? "") || this.#hasUnlabelled ? 3 : 1;
+    this.#hasUnlabelled ||= !isFilled(cells[0] ?? "");
+    return cells.some((cell, at) => {
+      const column = (this.#columns[at] ??= { sum: 0, count: 0 });
+      if (Number.isNaN(column.sum)) return false;
+      const amount = amountOf(cell);
+      if (isLast && cell.length > 1 && column.count >= countMin)
+        return Math.abs(amount / column.sum - 1) < 1e-9;
+      column.sum += amount;
+      if (amount !== 0) column.count++;
       return false;
-    }
-    this.#sums = null;
-    const isSum = (cell: string, at: number) =>
-      Math.abs(amountOf(cell) / (sums[at] ?? 0) - 1) < 1e-9;
-    return isLast && cells.some((cell, at) => cell.length > 1 && isSum(cell, at));
+    });
   }
 }
 
 function amountOf(cell: string): number {
   const plain = Number(cell);
   if (!Number.isNaN(plain)) return plain;
+  if (isMissing(cell.trim())) return 0;
   const text = cell.replace(/\s?[\p{Sc}%]\s?/u, "");
   return Number(numberJson(text, ".") ?? numberJson(text, ",") ?? Number.NaN);
 }
