@@ -73,6 +73,7 @@ describe.runIf(programs)("postgresSink", () => {
     await drain();
     const options = { pool: newPool({ user: await newTeam("") }), from: "earliest" } as const;
     await expect(drain(options)).rejects.toThrow(/may not read public.consumer_offsets/);
+    await expect(newSink(options).rebuild(topic(), () => {})).rejects.toThrow("may not read");
     expect(await stored()).toBe("a");
   });
 

@@ -4,15 +4,21 @@ import type { ClientApi } from "../../types/client.ts";
 import type { Sources } from "../../types/consumer.ts";
 import type { Topic } from "../../types/topic.ts";
 import { findStarts, type Start } from "./starts.ts";
-import { OffsetsTable } from "./table.ts";
+import type { OffsetsTable } from "./table.ts";
 import { lend, transaction } from "./transaction.ts";
 import type { PostgresConnection, PostgresSinkOptions } from "./types.ts";
+
+interface Rebuild<Db> {
+  readonly topics: Sources<Topic>;
+  readonly clear: (db: Db) => unknown;
+  readonly openTable: () => Promise<OffsetsTable>;
+}
 
 /** Implements `PostgresSink.rebuild`. */
 export async function rebuild<Db extends PostgresConnection>(
   client: ClientApi,
   options: PostgresSinkOptions<Db>,
-  { topics, clear }: { readonly topics: Sources<Topic>; readonly clear: (db: Db) => unknown },
+  { topics, clear, openTable }: Rebuild<Db>,
 ): Promise<void> {
   const { pool, group } = options;
   checkHandler(clear, 'rebuild("orders", (db) => db.query("TRUNCATE orders"))');
@@ -27,9 +33,8 @@ export async function rebuild<Db extends PostgresConnection>(
     const missing = partitions.map(({ partition }) => ({ topic, partition }));
     offsets.push(...(await findStarts(client, options, { topic, missing })));
   }
+  const table = await openTable();
   await transaction(pool, async (db) => {
-    const table = new OffsetsTable(group);
-    await table.open(db, { mayHide: true });
     // A recreated topic may have fewer partitions than it has rows.
     await db.query(
       `UPDATE ${table.name} SET next_offset = 0, topic_id = NULL, leader_epoch = NULL

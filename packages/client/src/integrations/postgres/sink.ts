@@ -82,7 +82,8 @@ export function postgresSink<Db extends PostgresConnection>(
   };
   return {
     run,
-    rebuild: (topics, clear) => rebuild(client, options, { topics, clear }),
+    rebuild: (topics, clear) =>
+      rebuild(client, options, { topics, clear, openTable: () => offsets.openTable() }),
     close: (closeOptions) => consumer.close(closeOptions),
     probe: () => consumer.probe(),
     lag: () => consumer.lag(),

@@ -90,6 +90,21 @@ export class StoredOffsets<Db extends PostgresConnection> {
     return stored < nextOffset ? stored : null;
   }
 
+  /** Finds or creates the table. A group that has run may have rows in one that it cannot read. */
+  async openTable(): Promise<OffsetsTable> {
+    const { group, table, hasCommits, listCommits } = this.#options;
+    const open = (mayHide: boolean) =>
+      watchedTransaction(this.#options, (db) => table.open(db, { mayHide }));
+    const isNew = async () => hasCommits && (await listCommits()).length === 0;
+    const unreadable = (await open(false)) && (await open(await isNew()));
+    if (unreadable === null) return table;
+    throw new NonRetriableError(
+      `The role may not read ${unreadable}, which may have the offsets of group "${group}". ` +
+        "Grant the role SELECT, INSERT and UPDATE on that table. If it is another team's, grant " +
+        "only SELECT, and the sink creates its own in the first schema of its search_path.",
+    );
+  }
+
   async #rowOf(source: Source): Promise<Row> {
     const { topic, partition } = source;
     let read = this.#reads.get(topic);
@@ -132,20 +147,6 @@ export class StoredOffsets<Db extends PostgresConnection> {
     }
   }
 
-  /** A group that has commits may have its rows in a table that a new role cannot read yet. */
-  async #openTable(): Promise<void> {
-    const { group, table, listCommits } = this.#options;
-    const open = (mayHide: boolean) =>
-      watchedTransaction(this.#options, (db) => table.open(db, { mayHide }));
-    const unreadable = (await open(false)) && (await open((await listCommits()).length === 0));
-    if (unreadable === null) return;
-    throw new NonRetriableError(
-      `The role may not read ${unreadable}, which may have the offsets of group "${group}". ` +
-        "Grant the role SELECT, INSERT and UPDATE on that table. If it is another team's, grant " +
-        "only SELECT, and the sink creates its own in the first schema of its search_path.",
-    );
-  }
-
   /** Returns the topic's rows. It stores missing starts, because "latest" moves on. */
   async #readTopic({ topic, topicId }: Source, sources: readonly Source[]): Promise<Row[]> {
     const { group, table, findStarts } = this.#options;
@@ -153,7 +154,7 @@ export class StoredOffsets<Db extends PostgresConnection> {
       const text = `SELECT * FROM ${table.name} WHERE group_id = $1 AND topic = $2`;
       return (await db.query(text, [group, topic])).rows as Row[];
     };
-    await this.#openTable();
+    await this.openTable();
     const rows = await watchedTransaction(this.#options, read);
     const known = new Set(rows.map(({ partition }) => partition));
     const missing = sources
