@@ -110,6 +110,13 @@ test.each(["a,b\nx,10\ny,20\nz,30", "a,b\nw,0\nx,15\ny,\nz,15", "# a,b\nx,1", "#
   async (content) => expect(await values(content)).toHaveLength(content.split("\n").length - 1),
 );
 
+test("--totals skip keeps rows that only begin like totals, and names the others", async () => {
+  const content = "a,b\nAlien,10\nHeat,25\nTotal Recall,7\nSource Code,9\nTotal,51\nMean,13";
+  const { records, notes } = await read([content], flags("--totals skip"));
+  expect(records).toHaveLength(4);
+  expect(notes[0]).toContain('skipped 2 rows of totals: "Total", "Mean"');
+});
+
 test("--totals skip leaves out subtotals too", async () => {
   const content = `a,b\nx,1\nNorth Total,1\n${"y,1\n".repeat(6)}Grand Total,7`;
   expect(await values(content, flags("--totals skip"))).toHaveLength(7);

@@ -173,11 +173,13 @@ async function observeRows(layout: Layout, { options, print }: SourceOptions): P
   if (badCount > 0 && waiting.length === 0)
     throw new UserError(`${name} has only bad rows. Remove --bad-rows to see what is wrong.`);
   while (waiting.length > 0) observeNext();
-  const report = (what: string, line: number) =>
-    `${name}: skipped ${what}, starting with line ${line}`;
-  if (badCount > 0) print(`warning: ${report(counted(badCount, "bad row"), firstBad)}`);
-  const [first] = totals.lines;
-  if (first !== undefined) print(report(`${counted(totals.lines.size, "row")} of totals`, first));
+  if (badCount > 0) {
+    const rows = counted(badCount, "bad row");
+    print(`warning: ${name}: skipped ${rows}, starting with line ${firstBad}`);
+  }
+  if (totals.lines.size === 0) return;
+  const labels = listed([...new Set(totals.lines.values())]);
+  print(`${name}: skipped ${counted(totals.lines.size, "row")} of totals: ${labels}`);
 }
 
 function rowReader(

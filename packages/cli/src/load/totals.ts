@@ -9,14 +9,14 @@ export const footerRowsMax = 5;
 const word =
   "(?:sub)?totals?|total[ei]|totaal|sum|summ[ae]|gesamt(?:summe)?|overall|итого?|合[計计]";
 const label = new RegExp(String.raw`^(?:${word}|.* total):?$`, "i");
-/** In the middle of a file, Total Recall is more likely than Total sales. */
+/** To tell Total sales from Total Recall, such a row must be the first, or be near a sum. */
 const edgeLabel = new RegExp(String.raw`^(?:${word})[\s:]`, "i");
 const footerLabel = /^(?:average|mean|count|source|notes?)\b/i;
 
 /** Is shown the rows of one file in their order. */
 export class Totals {
-  /** The lines of totals, and of the footer below them. */
-  readonly lines = new Set<number>();
+  /** The labels of totals, and of the footer below them, by their lines. */
+  readonly lines = new Map<number, string>();
   /** The sum of each column, which is NaN for text, and how many cells have added to it. */
   readonly #columns: { sum: number; count: number }[] = [];
   /** Whether a row has had an empty first cell. */
@@ -27,16 +27,22 @@ export class Totals {
   add({ cells, line }: Row, rowsBelow: number): boolean {
     const text = cells.find(isFilled)?.trim() ?? "";
     const isNearEnd = rowsBelow < footerRowsMax;
-    const isAtEdge = isNearEnd || this.#columns.length === 0;
-    const isLabelled = label.test(text) || (isAtEdge && edgeLabel.test(text));
+    const isFirst = this.#columns.length === 0;
+    const isLabelled =
+      label.test(text) ||
+      (edgeLabel.test(text) && (isFirst || (isNearEnd && cells.some(this.#isNearSum))));
     const isTotals =
       (isLabelled && cells.some((cell) => /\d/.test(cell))) ||
       (this.#isInFooter && footerLabel.test(text)) ||
       this.#addUp(cells, rowsBelow === 0);
     this.#isInFooter ||= isTotals && isNearEnd;
-    if (isTotals) this.lines.add(line);
+    if (isTotals) this.lines.set(line, text);
     return isTotals;
   }
+
+  /** A report rounds its rows, and may leave out small ones. */
+  readonly #isNearSum = (cell: string, at: number): boolean =>
+    Math.abs(amountOf(cell) / (this.#columns[at]?.sum ?? 0) - 1) < 0.05;
 
   /** Returns true for a last row with a sum. A digit may be one by chance, as may 10, 20 and 30. */
   #addUp(cells: readonly string[], isLast: boolean): boolean {
