@@ -118,6 +118,9 @@ describe("--register-schema", () => {
       id: { type: ["integer", "null"] },
       n: { type: ["null", "number"] },
     });
+    expect(await topic.load('{"id":2,"tip":null}')).toContain("1 record acknowledged");
+    expect(await topic.load('{"n":1234567890123456789}', flag)).toContain("would round");
+    expect(await topic.load('{"n":1234567890123456800}', flag)).toContain("version 1");
     expect(await topic.load('{"tip":2.5}', flag)).toContain("version 2");
     expect(await topic.load('{"tip":"x"}', flag)).toContain("nothing was sent");
     expect((await topic.values())[0]).toBe('{"id":1,"n":null}');

@@ -174,6 +174,12 @@ export class FoundSchema {
           "Load it into a new topic, or change the type with `sordini schema register`.",
       );
     }
+    if (at.isSettled && at.chosen === undefined && at.types.has("number") && isLongId(value)) {
+      throw new UserError(
+        `has an integer in ${shown(at.name)} that readers would round, since the topic's schema ` +
+          "has the type number. Load all files together into a new topic.",
+      );
+    }
     if (isObject(value)) {
       for (const [name, field] of value)
         this.#add(at.properties.get(name) ?? this.#newField(at, name), field, depth + 1);
@@ -208,6 +214,12 @@ function typeOf(value: Json): string {
   if (!/^-?\d{1,19}$/.test(text)) return "number";
   if (Number.isSafeInteger(Number(text))) return "whole";
   return BigInt.asIntN(64, BigInt(text)) === BigInt(text) ? "integer" : "number";
+}
+
+/** Whether a value is an integer that a double does not give back with the same digits. */
+function isLongId(value: Json): boolean {
+  if (!(value instanceof JsonNumber) || typeOf(value) !== "integer") return false;
+  return String(Number(value.text)) !== value.text;
 }
 
 function formatOf(text: string): string | null {

@@ -183,8 +183,12 @@ async function encodingOf(checking: Checking, ends: readonly number[]) {
     } catch (error) {
       if (found === null || (options.input !== "csv" && options.input !== "json")) throw error;
       // These throw if the key is at fault, or if a field changes its type.
-      found.add(encoding.encodeKey(record).value as string);
-      const name = found.newFields[0]?.name;
+      const json = encoding.encodeKey(record).value as string;
+      found.add(json);
+      const name = found.newFields.find(({ hasValue }) => hasValue)?.name;
+      // The schema has no field that has only been null.
+      if (name === undefined && found.newFields.length > 0)
+        return encoding.encode({ ...record, value: found.prune(json) });
       const what = name === undefined ? "a type" : `the field ${shown(name)}`;
       throw new UserError(`has ${what} that the schema lacks. To add it, add --register-schema.`);
     }
