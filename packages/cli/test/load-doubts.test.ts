@@ -117,6 +117,10 @@ test("--totals skip keeps rows that only begin like totals, and names the others
   expect(notes[0]).toContain('skipped 2 rows of totals: "Total", "Mean"');
 });
 
+test("the word total in the middle of a file is data, unless it has a sum", async () => {
+  expect(await values(`word,x\nthe,0.5\ntotal,0.2\n${"of,0.3\n".repeat(6)}`)).toHaveLength(8);
+});
+
 test("--totals skip leaves out subtotals too", async () => {
   const content = `a,b\nx,1\nNorth Total,1\n${"y,1\n".repeat(6)}Grand Total,7`;
   expect(await values(content, flags("--totals skip"))).toHaveLength(7);

@@ -8,17 +8,26 @@ export const footerRowsMax = 5;
 
 const word =
   "(?:sub)?totals?|total[ei]|totaal|sum|summ[ae]|gesamt(?:summe)?|overall|итого?|合[計计]";
+/** In the middle of a file, such a row needs a sum, because a list of words has total too. */
 const label = new RegExp(String.raw`^(?:${word}|.* total):?$`, "i");
 /** To tell Total sales from Total Recall, such a row must be the first, or be near a sum. */
 const edgeLabel = new RegExp(String.raw`^(?:${word})[\s:]`, "i");
 const footerLabel = /^(?:average|mean|count|source|notes?)\b/i;
 
+interface ColumnSum {
+  /** It is NaN for text. */
+  sum: number;
+  /** What the sum was at the latest row of totals. */
+  reported: number;
+  /** How many cells have added to it. */
+  count: number;
+}
+
 /** Is shown the rows of one file in their order. */
 export class Totals {
   /** The labels of totals, and of the footer below them, by their lines. */
   readonly lines = new Map<number, string>();
-  /** The sum of each column, which is NaN for text, and how many cells have added to it. */
-  readonly #columns: { sum: number; count: number }[] = [];
+  readonly #columns: ColumnSum[] = [];
   /** Whether a row has had an empty first cell. */
   #hasUnlabelled = false;
   #isInFooter = false;
@@ -28,28 +37,35 @@ export class Totals {
     const text = cells.find(isFilled)?.trim() ?? "";
     const isNearEnd = rowsBelow < footerRowsMax;
     const isFirst = this.#columns.length === 0;
-    const isLabelled =
-      label.test(text) ||
-      (edgeLabel.test(text) && (isFirst || (isNearEnd && cells.some(this.#isNearSum))));
+    const isLabelled = label.test(text)
+      ? isFirst || isNearEnd || this.#hasSum(cells, 0.005)
+      : edgeLabel.test(text) && (isFirst || (isNearEnd && this.#hasSum(cells, 0.05)));
     const isTotals =
       (isLabelled && cells.some((cell) => /\d/.test(cell))) ||
       (this.#isInFooter && footerLabel.test(text)) ||
       this.#addUp(cells, rowsBelow === 0);
     this.#isInFooter ||= isTotals && isNearEnd;
-    if (isTotals) this.lines.set(line, text);
-    return isTotals;
+    if (!isTotals) return false;
+    this.lines.set(line, text);
+    for (const column of this.#columns) column.reported = column.sum;
+    return true;
   }
 
-  /** A report rounds its rows, and may leave out small ones. */
-  readonly #isNearSum = (cell: string, at: number): boolean =>
-    Math.abs(amountOf(cell) / (this.#columns[at]?.sum ?? 0) - 1) < 0.05;
+  /** Whether a cell is near its column's sum or subtotal. A report rounds its rows. */
+  #hasSum(cells: readonly string[], tolerance: number): boolean {
+    return this.#columns.some(({ sum, reported }, at) =>
+      [sum, sum - reported].some(
+        (each) => Math.abs(amountOf(cells[at] ?? "") / each - 1) < tolerance,
+      ),
+    );
+  }
 
   /** Returns true for a last row with a sum. A digit may be one by chance, as may 10, 20 and 30. */
   #addUp(cells: readonly string[], isLast: boolean): boolean {
     const countMin = isFilled(cells[0] ?? "") || this.#hasUnlabelled ? 3 : 1;
     this.#hasUnlabelled ||= !isFilled(cells[0] ?? "");
     return cells.some((cell, at) => {
-      const column = (this.#columns[at] ??= { sum: 0, count: 0 });
+      const column = (this.#columns[at] ??= { sum: 0, reported: 0, count: 0 });
       if (Number.isNaN(column.sum)) return false;
       const amount = amountOf(cell);
       if (isLast && cell.length > 1 && column.count >= countMin)
