@@ -95,7 +95,7 @@ function systemReason({ path, message }: NodeJS.ErrnoException): string {
 
 function withHint({ code, message }: { readonly code: string; readonly message: string }): string {
   // If another broker is reachable, the bootstrap address is not the problem.
-  if (message.includes("the cluster is reachable at")) return message;
+  if (message.includes("is either down or advertises")) return message;
   if (message.endsWith("which the request does not allow")) {
     return `${message} (add --allow-replication-factor-change if that is intended)`;
   }

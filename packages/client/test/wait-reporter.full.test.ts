@@ -197,8 +197,7 @@ test.concurrent("an unreachable leader is reported with its connection error", a
   const error = (await sent.catch((e: unknown) => e)) as Error;
   const reason =
     `127.0.0.1:${port}: connect ECONNREFUSED 127.0.0.1:${port}; ` +
-    `the cluster is reachable at ${w.cluster.bootstrap}, so this broker is either down or ` +
-    "advertises an address that this client cannot reach " +
+    "that broker is either down or advertises an address that this client cannot reach " +
     "(see advertised.listeners)";
   expect(error.message).toMatch(
     /^Not acknowledged within 3000 ms, but possibly stored; last error: /,
@@ -220,7 +219,7 @@ test.concurrent.each([0, "earliest"] as const)("a read from %j reports it too", 
   const next = consumer.subscribe(["t"]).next();
   const { reason: message } = await w.reported;
   expect(message).toContain(`connect ECONNREFUSED 127.0.0.1:${port}`);
-  expect(message).toContain("this broker is either down or advertises");
+  expect(message).toContain("that broker is either down or advertises");
   await consumer.close();
   expect((await next).done).toBe(true);
 });

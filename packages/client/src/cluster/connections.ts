@@ -4,8 +4,8 @@ import { type Api, apis } from "@sordini/wire";
 import { BrokerConnection, type BrokerConnectionOptions } from "../connection/broker-connection.ts";
 import type { Capabilities } from "../connection/capabilities.ts";
 import { ConnectionPool } from "../connection/connection-pool.ts";
-import type { Request, Response } from "../connection/request.ts";
-import { ConnectionError, SordiniError } from "../errors.ts";
+import { type Request, type Response, wasNotSent } from "../connection/request.ts";
+import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { targetOf } from "../runtime/sockets.ts";
@@ -51,6 +51,8 @@ export class Connections {
   readonly #peers = new Map<string, Peer>();
   /** The address that has responded most recently. */
   #reachable: string | null = null;
+  /** When a broker last reported that there is no active controller, if that is the latest report. */
+  #lackedControllerAtMs = -Infinity;
   #isClosed = false;
 
   constructor(runtime: Runtime, options: ConnectionsOptions) {
@@ -60,9 +62,16 @@ export class Connections {
   }
 
   /** Sends one request on a pooled connection, once. Rejects like `BrokerConnection.request`. */
-  request<A extends Api>(address: Address, request: Request<A>): Promise<Response<A>> {
+  async request<A extends Api>(address: Address, request: Request<A>): Promise<Response<A>> {
     const { metadataPool, pool } = this.#peerAt(address);
-    return (request.api.key === apis.metadata.key ? metadataPool : pool).request(request);
+    try {
+      const isMetadata = request.api.key === apis.metadata.key;
+      const response = await (isMetadata ? metadataPool : pool).request(request);
+      this.#noteController(request.api, response);
+      return response;
+    } catch (error) {
+      throw this.#explainTimeout(error);
+    }
   }
 
   /**
@@ -173,6 +182,28 @@ export class Connections {
     peer.suspectsLogin = false;
   }
 
+  #noteController({ key }: Api, response: unknown): void {
+    let controllerId: number | undefined;
+    if (key === apis.metadata.key) {
+      controllerId = (response as Response<typeof apis.metadata>).activeControllerId;
+    } else if (key === apis.describeCluster.key) {
+      const described = response as Response<typeof apis.describeCluster>;
+      if (described.errorCode === 0) controllerId = described.controllerId;
+    }
+    if (controllerId === undefined) return;
+    this.#lackedControllerAtMs = controllerId < 0 ? this.#runtime.clock.monotonicMs() : -Infinity;
+  }
+
+  /** Without a quorum, a running broker waits for the dead ones, so it must not be blamed. */
+  #explainTimeout(error: unknown): unknown {
+    const ageMs = this.#runtime.clock.monotonicMs() - this.#lackedControllerAtMs;
+    const wasSent = error instanceof TimeoutError && !wasNotSent(error);
+    if (!wasSent || ageMs > 2 * this.#options.requestTimeoutMs) return error;
+    const message =
+      "The request timed out while the cluster had no active controller, so its quorum may be lost";
+    return new TimeoutError(message, { cause: error });
+  }
+
   /** Names the likely fix, and logs an unreachable address once per outage. */
   #explain(peer: Peer, cause: ConnectError): SordiniError {
     const { target } = peer;
@@ -192,8 +223,8 @@ export class Connections {
     if (this.#reachable === null || this.#reachable === target || isKnown)
       return new ConnectionError(message, { cause });
     const hint =
-      `the cluster is reachable at ${this.#reachable}, so this broker is either down or ` +
-      "advertises an address that this client cannot reach (see advertised.listeners)";
+      "that broker is either down or advertises an address that this client cannot reach " +
+      "(see advertised.listeners)";
     return new ConnectionError(`${message}; ${hint}`, { cause });
   }
 }
