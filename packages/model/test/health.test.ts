@@ -389,6 +389,12 @@ describe("queues", () => {
     expect(assessHealth({ ...facts, queueCount: 2 }).skipped).toHaveLength(1);
   });
 
+  test("a count that lacks a partition is given as a lower bound", () => {
+    const partial = { ...queue, workers: 0, expired: 2, lacksPartitions: true };
+    const messages = assessHealth({ ...healthy, queues: [partial] }).findings.map((f) => f.message);
+    expect(messages.join()).toMatch(/at least 2 removed.*at least 5 waiting/);
+  });
+
   test("a backlog alone is no finding, and a missing worker is only a note", () => {
     expect(assessHealth({ ...healthy, queues: [queue] }).findings).toEqual([]);
     expect(assessHealth({ ...healthy, queues: [{ ...queue, workers: 0 }] })).toMatchObject({

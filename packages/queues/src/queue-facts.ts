@@ -80,6 +80,7 @@ export async function inspectQueues(core: Components, scope: HealthScope): Promi
       ...facts,
       topics: facts.topics.map((each) => (hidden.includes(each) ? { ...each, ...noConfig } : each)),
       isPartial: lacksRetention || partitions.some(isUnknown) || isBlocked === null,
+      lacksPartitions: partitions.some((each) => !backlogs.has(each)),
       isDeadLetteringStuck: isBlocked === true,
       deadLetterTopic: deadLetterFacts(view, queue.groupId, scope),
     };

@@ -232,6 +232,8 @@ export interface QueueFacts {
   readonly workers: number;
   /** The number of unfinished jobs. */
   readonly waiting: number;
+  /** True if `waiting` and `expired` lack the partitions whose leaders did not respond. */
+  readonly lacksPartitions?: boolean;
   readonly expired: number;
   readonly topics: readonly {
     readonly name: string;

@@ -46,10 +46,15 @@ export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
     });
   const expiring = sampleTopics(({ retentionUsed }) => retentionUsed > expiringFraction);
   const lost = sampleTopics(({ hasRecentLoss }) => hasRecentLoss);
-  const expired = sample((queue) => (queue.expired > 0 ? `${queue.expired} removed` : null));
-  const unattended = sample(({ workers, waiting, topics }) => {
+  const expired = sample((queue) =>
+    queue.expired > 0 ? `${counted(queue, "expired")} removed` : null,
+  );
+  const unattended = sample((queue) => {
+    const { workers, waiting, topics } = queue;
     const old = topics.find(({ oldestAgeMs, isPaused }) => !isPaused && oldestAgeMs > unattendedMs);
-    return workers === 0 && waiting > 0 && old ? `topic ${old.name}, ${waiting} waiting` : null;
+    return workers === 0 && waiting > 0 && old
+      ? `topic ${old.name}, ${counted(queue, "waiting")} waiting`
+      : null;
   });
   return [
     ...finding("dead-letters-blocked", blocked, {
@@ -85,6 +90,11 @@ export function checkSchedules(reports: readonly BrokerReport[]): Finding[] {
     message: `Scheduled jobs are more than a minute late: ${listed(overdue)}`,
     advice: "Check that these topics accept writes. The brokers keep the jobs, and log the error.",
   });
+}
+
+/** A sum that lacks a partition must not pass for the whole. */
+function counted(queue: QueueFacts, field: "waiting" | "expired"): string {
+  return `${queue.lacksPartitions === true ? "at least " : ""}${queue[field]}`;
 }
 
 function likelyCause({ deadLetterTopic: topic, topics }: QueueFacts): string {
