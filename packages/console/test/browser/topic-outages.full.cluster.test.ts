@@ -11,7 +11,6 @@ describeConsole("the topic pages during an outage", { brokers: 3 }, (fixture) =>
         name: "split",
         assignments: [1, 3].map((nodeId, partition) => ({ partition, replicas: [nodeId] })),
       },
-      { name: "whole", assignments: [{ partition: 0, replicas: [1] }] },
     ]);
     const list = await fixture.open(link("topics"));
     const row = (name: string) => list.getByRole("row").filter({ hasText: name }).innerText();
@@ -24,11 +23,6 @@ describeConsole("the topic pages during an outage", { brokers: 3 }, (fixture) =>
     await page.getByText("1 partition without a leader are unknown").waitFor();
     const totals = async () => (await page.locator(".stat-value").allInnerTexts()).slice(2, 4);
     await expect.poll(totals, patient).toEqual(["Unknown", "Unknown"]);
-
-    await fixture.cluster.node(2).kill();
-    await page.getByText("Replication unknown").waitFor();
-    await list.getByText("out of date: there is no active controller").waitFor();
-    expect(await row("whole")).not.toContain("Online");
     await screenshot(list, "outage-topics");
     await screenshot(page, "outage-partitions");
   });

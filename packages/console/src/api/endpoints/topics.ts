@@ -60,14 +60,6 @@ export const topicEndpoints = {
 
   "topics.partitions": query(ofTopic, ({ topic }, { admin }) => describePartitions(admin, topic)),
 
-  /** Only an active controller notices a failed broker, and updates the leaders and replicas. */
-  "topics.areStatesCurrent": query(
-    v.object({}),
-    // Apache Kafka does not tell which controller is active, or whether one is.
-    async (_, { admin }) =>
-      !(await admin.isSordini()) || (await admin.describeCluster()).controllerId !== null,
-  ),
-
   "topics.offsets": query(ofTopic, ({ topic }, { admin }) => readOffsets(admin, topic)),
 
   "topics.sizes": query(ofTopic, ({ topic }, { admin }) => readSizes(admin, topic)),

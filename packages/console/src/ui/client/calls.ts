@@ -1,4 +1,3 @@
-import { signal } from "@preact/signals";
 import type { EndpointInput, EndpointOutput } from "../../api/endpoint.ts";
 import type { Endpoints } from "../../api/endpoints/index.ts";
 import {
@@ -9,6 +8,7 @@ import {
   streamType,
 } from "../../protocol.ts";
 import { ApiError, request, toApiError } from "./http.ts";
+import { disconnectedAtMs } from "./liveness.ts";
 import { loadSession } from "./session.ts";
 
 type NameOf<Kind> = {
@@ -20,9 +20,6 @@ export type ChangeName = NameOf<"change">;
 export type StreamName = NameOf<"stream">;
 export type Input<Name extends keyof Endpoints> = EndpointInput<Endpoints[Name]>;
 export type Output<Name extends keyof Endpoints> = EndpointOutput<Endpoints[Name]>;
-
-/** The time at which the page lost its node, or null while it is connected. */
-export const disconnectedAtMs = signal<number | null>(null);
 
 export interface CallOptions {
   readonly signal?: AbortSignal;

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import {
   type ChangeName,
   call,
@@ -9,21 +9,26 @@ import {
   readStream,
   type StreamName,
 } from "./calls.ts";
-import { ApiError, pause, toApiError } from "./http.ts";
+import { type ApiError, pause, toApiError } from "./http.ts";
+import { type Reading, showReading } from "./liveness.ts";
 import { canRequest } from "./session.ts";
 
 const retryMs = 2000;
-/** Data counts as stale once its refresh has taken this long. */
+/** Data is out of date once its refresh is this late. */
 const overdueMs = 10_000;
 const typingPauseMs = 250;
 
-/** Counts the changes that this tab has made. Every query runs again after each one. */
 const changeCount = signal(0);
+
+/** Runs every query again, because the cluster has changed. */
+export function refreshAll(): void {
+  changeCount.value++;
+}
 
 export interface Query<Data> {
   /** The latest result for the current input, or undefined if there is none yet. */
   readonly data: Data | undefined;
-  /** Why the latest attempt failed. If there is data too, that data is stale. */
+  /** Why the latest attempt failed. If there is data too, the page is marked as out of date. */
   readonly error: ApiError | null;
   readonly refresh: () => void;
 }
@@ -45,30 +50,36 @@ export function useQuery<Name extends QueryName>(
 ): Query<Output<Name>> {
   const key = JSON.stringify([name, input]);
   const [refreshCount, setRefreshCount] = useState(0);
-  const [result, setResult] = useState<{ key: string; data?: Output<Name>; error?: ApiError }>();
+  const [result, setResult] = useState<{ key: string; data?: Output<Name> } & Reading>();
+  const current = result?.key === key ? result : undefined;
+  useLayoutEffect(
+    () => (current?.data === undefined ? undefined : showReading(current)),
+    [current],
+  );
 
   useEffect(() => {
     if (input === null || !canRequest.value) return;
     return runUntilCleanup(async (signal) => {
       while (!signal.aborted) {
         let delayMs = refreshMs;
-        const overdue = setTimeout(() => {
-          if (!signal.aborted) setResult((old) => (old?.key === key ? asOverdue(old) : old));
-        }, overdueMs);
+        const sentAtMs = Date.now();
         try {
           const data = await call(name, input, { signal, timeoutMs });
-          if (!signal.aborted) setResult({ key, data });
+          const receivedAtMs = Date.now();
+          // A query that is always slow is not late.
+          const periodMs = (refreshMs ?? Infinity) + (receivedAtMs - sentAtMs);
+          const expiresAtMs = receivedAtMs + periodMs + overdueMs;
+          if (!signal.aborted) setResult({ key, data, receivedAtMs, expiresAtMs, error: null });
         } catch (thrown) {
           if (signal.aborted) return;
           const error = toApiError(thrown);
-          // Data that was deleted, or that the user may no longer see, must disappear.
-          const keepsData = error.status !== 403 && error.status !== 404;
-          setResult((old) => (keepsData && old?.key === key ? { ...old, error } : { key, error }));
+          // Data that was deleted, or that is now refused, must disappear.
+          const keepsData = error.isTemporary || error.status === 401 || error.status === 500;
+          const failed = { key, error, receivedAtMs: 0, expiresAtMs: 0 };
+          setResult((old) => (keepsData && old?.key === key ? { ...old, error } : failed));
           // Each denial is audited, so only the user repeats a denied query.
           if (error.status === 403) return;
           if (error.isTemporary) delayMs = retryMs;
-        } finally {
-          clearTimeout(overdue);
         }
         if (delayMs === null) return;
         await pause(delayMs, signal);
@@ -76,15 +87,8 @@ export function useQuery<Name extends QueryName>(
     });
   }, [key, refreshMs, refreshCount, canRequest.value, changeCount.value]);
 
-  const current = result?.key === key ? result : undefined;
   const refresh = () => setRefreshCount((count) => count + 1);
   return { data: current?.data, error: current?.error ?? null, refresh };
-}
-
-function asOverdue<Result extends { error?: ApiError }>(result: Result): Result {
-  if (result.error !== undefined) return result;
-  const message = `The latest request has had no response for ${overdueMs / 1000} s.`;
-  return { ...result, error: new ApiError({ status: 504, code: "REQUEST_TIMED_OUT", message }) };
 }
 
 export type ChangeResult<Name extends ChangeName> =
@@ -101,7 +105,7 @@ export async function runChange<Name extends ChangeName>(
     return { error: toApiError(thrown) };
   } finally {
     // Even a change that failed may have taken effect.
-    changeCount.value++;
+    refreshAll();
   }
 }
 

@@ -2,6 +2,7 @@ import { X } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import { Button } from "./button.tsx";
+import { OutOfDate } from "./out-of-date.tsx";
 import "./dialog.css";
 
 export interface DialogProps {
@@ -66,6 +67,7 @@ export function Dialog(props: DialogProps) {
     >
       <form onSubmit={submit} onInput={onInput}>
         <h2 id={titleId}>{title}</h2>
+        <OutOfDate />
         <div class="dialog-body">{children}</div>
         {footer && <div class="dialog-footer">{footer}</div>}
         {/* This button comes last, so that the first field gets the focus. */}

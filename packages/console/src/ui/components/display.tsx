@@ -2,6 +2,7 @@
 
 import { CircleAlert, CircleCheck, Info, TriangleAlert } from "lucide-preact";
 import type { ComponentChildren } from "preact";
+import { isLive } from "../client/liveness.ts";
 import "./display.css";
 
 /** The meaning of a color. Color is never the only sign of that meaning. */
@@ -11,7 +12,14 @@ interface Parent {
   readonly children?: ComponentChildren;
 }
 
-export function Badge({ tone = "neutral", children }: Parent & { tone?: Tone }) {
+export interface BadgeProps extends Parent {
+  readonly tone?: Tone;
+  /** Whether it says that something is well now, which only live data shows. Default: if green. */
+  readonly reassures?: boolean;
+}
+
+export function Badge({ tone = "neutral", reassures = tone === "success", children }: BadgeProps) {
+  if (reassures && !isLive.value) return <span class="badge tone-neutral">Unknown</span>;
   return <span class={`badge tone-${tone}`}>{children}</span>;
 }
 
@@ -53,7 +61,10 @@ export function Notice({ tone = "info", action, children }: NoticeProps) {
   return (
     <div class={`notice tone-${tone}`} role={tone === "danger" ? "alert" : "note"}>
       <ToneIcon tone={tone} />
-      <div class="notice-text">{children}</div>
+      <div class="notice-text">
+        {tone === "success" && !isLive.value && <strong>This may no longer be true: </strong>}
+        {children}
+      </div>
       {action}
     </div>
   );

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Query } from "../client/hooks.ts";
 import type { ApiError } from "../client/http.ts";
+import { lostQuorum } from "../client/liveness.ts";
 import { Button } from "./button.tsx";
 import { Notice } from "./display.tsx";
 import "./states.css";
@@ -19,14 +20,7 @@ export function QueryView<Data>({ query, children }: QueryViewProps<Data>) {
   const { data, error, refresh } = query;
   if (data === undefined)
     return error ? <ErrorState error={error} onRetry={refresh} /> : <Waiting />;
-  // The connection banner reports a lost node once for the whole page.
-  const isStale = error !== null && !error.isDisconnected;
-  return (
-    <>
-      {isStale && <Notice tone="warning">This may be out of date. {error.message}</Notice>}
-      {children(data)}
-    </>
-  );
+  return <>{children(data)}</>;
 }
 
 export interface EmptyStateProps {
@@ -53,11 +47,13 @@ export function EmptyState({ title, icon: Icon = Inbox, children, action }: Empt
 /** Takes the place of the data that a failed request should have returned. */
 export function ErrorState({ error, onRetry }: { error: ApiError; onRetry?: () => void }) {
   const { title, icon, canRetry } = appearanceOf(error);
+  // Without a quorum, the error itself names only the broker that happened to get the request.
+  const cause = error.isTemporary && !error.isDisconnected ? lostQuorum.value?.cause : undefined;
   const action = canRetry && onRetry && <Button onClick={onRetry}>Retry</Button>;
   return (
     <div role="status">
       <EmptyState title={title} icon={icon} action={action}>
-        {error.message}
+        {cause ?? error.message}
       </EmptyState>
     </div>
   );

@@ -1,5 +1,5 @@
 /** The path of every view below `/ui/`. `app.tsx` says which component shows it. */
-const paths = {
+export const paths = {
   overview: "",
   topics: "topics",
   topicMessages: "topics/:topic/messages",

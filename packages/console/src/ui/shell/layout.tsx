@@ -6,19 +6,18 @@ import {
   Server,
   Shield,
   Users,
-  WifiOff,
   Workflow,
 } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { hasView } from "../client/features.ts";
-import { disconnectedAtMs } from "../client/calls.ts";
 import { useQuery } from "../client/hooks.ts";
 import { Button, Notice, Page } from "../components/index.ts";
+import { OutOfDate } from "../components/out-of-date.tsx";
 import { link, sectionOf } from "../routing/links.ts";
 import { currentMatch } from "../routing/location.ts";
-import { formatTime } from "../text/format.ts";
 import { Brand } from "./brand.tsx";
+import { useQuorumWatch } from "./quorum-watch.ts";
 import { UserMenu } from "./user-menu.tsx";
 import "./shell.css";
 
@@ -33,10 +32,11 @@ const sections = [
   { label: "Security", view: "users", icon: Shield },
 ] as const;
 
-/** Surrounds every view with the navigation, the user's menu and the connection banner. */
+/** Surrounds every view with the navigation, the user's menu and the notice of old data. */
 export function Layout({ children }: { children: ComponentChildren }) {
   // This query also notices a frozen node, whose connections stay open.
   const node = useQuery("shell.node", {}, { refreshMs: 3000, timeoutMs: 8000 }).data;
+  useQuorumWatch();
   const main = useRef<HTMLElement>(null);
   const match = currentMatch.value;
   const firstMatch = useRef(match);
@@ -63,10 +63,8 @@ export function Layout({ children }: { children: ComponentChildren }) {
         <UserMenu node={node} />
       </header>
       <main ref={main} tabIndex={-1}>
-        <ConnectionBanner nodeId={node?.nodeId} />
-        <div class={disconnectedAtMs.value === null ? "" : "stale"}>
-          <ErrorBoundary key={JSON.stringify(match)}>{children}</ErrorBoundary>
-        </div>
+        <OutOfDate />
+        <ErrorBoundary key={JSON.stringify(match)}>{children}</ErrorBoundary>
       </main>
     </div>
   );
@@ -94,20 +92,6 @@ function Navigation() {
           </a>
         ))}
     </nav>
-  );
-}
-
-function ConnectionBanner({ nodeId }: { nodeId: number | null | undefined }) {
-  if (disconnectedAtMs.value === null) return null;
-  const node = nodeId === undefined ? "the node" : `node ${nodeId}`;
-  return (
-    <div class="connection-banner" role="alert">
-      <WifiOff />
-      <p>
-        <strong>Lost the connection to {nodeId === null ? "sordini console" : node}.</strong> This
-        page shows data from before {formatTime(disconnectedAtMs.value)}. Reconnecting…
-      </p>
-    </div>
   );
 }
 

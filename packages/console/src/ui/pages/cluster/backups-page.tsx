@@ -51,7 +51,9 @@ const columns: readonly Column<BackupSummary>[] = [
     width: 130,
     cell: ({ problems, isPartial }) =>
       problems.length === 0 ? (
-        <Badge tone="success">{isPartial ? "Deleted topics" : "Complete"}</Badge>
+        <Badge tone="success" reassures={false}>
+          {isPartial ? "Deleted topics" : "Complete"}
+        </Badge>
       ) : (
         <Badge tone="warning">{formatCount(problems.length, "problem")}</Badge>
       ),

@@ -1,7 +1,7 @@
 import type { BrokerDescription } from "@sordini/client";
 import type { Output } from "../../client/calls.ts";
 import { isSordini } from "../../client/features.ts";
-import { Badge, LinkButton, Notice, ProgressBar, type Tone } from "../../components/index.ts";
+import { Badge, Notice, ProgressBar, type Tone } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { formatPercent, unknownValue } from "../../text/format.ts";
 
@@ -26,20 +26,13 @@ export function BrokerState({ broker }: { broker: Broker }) {
   );
 }
 
-/** Says that the metadata may be out of date. On Kafka, a missing permission looks the same. */
+/** On Kafka, whose quorum the layout cannot watch, a missing permission looks like its loss. */
 export function NoController({ cluster }: { cluster: Cluster }) {
-  if (cluster.controllerId !== null) return null;
-  const action = (
-    <LinkButton small href={link("quorum")}>
-      Show quorum
-    </LinkButton>
-  );
+  if (cluster.controllerId !== null || isSordini()) return null;
   return (
-    <Notice tone={isSordini() ? "danger" : "warning"} action={action}>
-      {isSordini()
-        ? "There is no active controller, so dead brokers are not fenced and keep their leaders."
-        : "The active controller is unknown. The quorum is down, or you may not describe it."}{" "}
-      The console has contacted each broker to find out whether it is up.
+    <Notice tone="warning">
+      The active controller is unknown. The <a href={link("quorum")}>quorum</a> is down, or you may
+      not describe it. The console has contacted each broker to find out whether it is up.
     </Notice>
   );
 }

@@ -41,7 +41,11 @@ const columns: readonly Column<Row>[] = [
   },
   {
     ...textColumn<Row>("State", ({ state }) => state, { width: 136 }),
-    cell: ({ state }) => <Badge tone={tones[state]}>{state}</Badge>,
+    cell: ({ state }) => (
+      <Badge tone={tones[state]} reassures={false}>
+        {state}
+      </Badge>
+    ),
   },
   numberColumn("Open for", ({ ageMs }) => ageMs, { format: formatDuration }),
   numberColumn("Partitions", ({ partitionCount }) => partitionCount, { optional: true }),
@@ -129,7 +133,11 @@ function Details(transaction: Output<"cluster.transaction">) {
     <PartitionLink key={partitionName(partition)} {...partition} />
   ));
   const items = {
-    State: <Badge tone={tones[state]}>{state}</Badge>,
+    State: (
+      <Badge tone={tones[state]} reassures={false}>
+        {state}
+      </Badge>
+    ),
     Started: formatDateTime(transaction.startedAtMs),
     "Open for": ageMs === null ? undefined : formatDuration(ageMs),
     Timeout: formatDuration(transaction.transactionTimeoutMs),

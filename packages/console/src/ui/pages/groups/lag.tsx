@@ -142,5 +142,10 @@ export function BehindBadge({ lag, lagMs }: LagSummary) {
 export function StateBadge({ state, isWell }: { state: GroupState; isWell: boolean }) {
   // A newer broker may report a state that this page does not know.
   const { tone, label } = states[state] ?? { tone: "neutral", label: state };
-  return <Badge tone={!isWell && tone === "success" ? "neutral" : tone}>{label}</Badge>;
+  const isStable = tone === "success";
+  return (
+    <Badge tone={isStable && !isWell ? "neutral" : tone} reassures={isStable}>
+      {label}
+    </Badge>
+  );
 }

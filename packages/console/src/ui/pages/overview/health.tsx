@@ -1,5 +1,6 @@
 import type { ClusterHealth, HealthFinding } from "@sordini/client";
 import { useQuery } from "../../client/hooks.ts";
+import { isLive } from "../../client/liveness.ts";
 import {
   Badge,
   Card,
@@ -25,7 +26,11 @@ export function Health() {
       <QueryView query={query}>
         {(health) => (
           <>
-            {query.error === null ? <Verdict health={health} /> : <StaleVerdict />}
+            {isLive.value || (query.error === null && health.status === "unhealthy") ? (
+              <Verdict health={health} />
+            ) : (
+              <StaleVerdict />
+            )}
             <Findings health={health} />
           </>
         )}
@@ -64,7 +69,7 @@ function StaleVerdict() {
   return (
     <div class="overview-verdict tone-neutral">
       <ToneIcon tone="neutral" />
-      <h2 aria-live="polite">The cluster's health is unknown, because the latest check failed</h2>
+      <h2 aria-live="polite">The cluster's health is unknown, because the data is out of date</h2>
     </div>
   );
 }

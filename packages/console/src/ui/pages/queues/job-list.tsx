@@ -4,6 +4,7 @@ import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
+import { isLive } from "../../client/liveness.ts";
 import { Badge, Button, Card, EmptyState, QueryView } from "../../components/index.ts";
 import { setUrlParameters, urlParameter } from "../../routing/location.ts";
 import { type JobAction, JobDialog } from "./job-dialog.tsx";
@@ -34,7 +35,9 @@ export function JobList({ queue, state, workers, actions }: JobListProps) {
   const status = (
     <>
       {page && isReadOnly && <Badge>Read-only</Badge>}
-      {page && <span class="muted small">{isPaused ? "Paused while you read" : "Live"}</span>}
+      {page && isLive.value && (
+        <span class="muted small">{isPaused ? "Paused while you read" : "Live"}</span>
+      )}
       {!isReadOnly && actions}
     </>
   );

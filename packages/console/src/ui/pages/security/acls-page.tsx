@@ -36,7 +36,7 @@ const columns: readonly Column<Acl>[] = [
     id: "operation",
     header: "Access",
     cell: ({ permission, operation }) => (
-      <Badge tone={permission === "allow" ? "success" : "danger"}>
+      <Badge tone={permission === "allow" ? "success" : "danger"} reassures={false}>
         {permission === "allow" ? "Allow" : "Deny"} {operation}
       </Badge>
     ),

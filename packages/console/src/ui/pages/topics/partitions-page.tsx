@@ -3,6 +3,7 @@ import { Copy, Plus } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { isSordini } from "../../client/features.ts";
 import { type Query, useQuery } from "../../client/hooks.ts";
+import { isLive } from "../../client/liveness.ts";
 import {
   Badge,
   Button,
@@ -54,7 +55,6 @@ export function TopicPartitionsPage({ topic }: ViewProps<"topicPartitions">) {
 function Partitions({ topic, partitions }: Props) {
   const offsets = useQuery("topics.offsets", { topic });
   const sizes = useQuery("topics.sizes", { topic }, { refreshMs: sizesRefreshMs });
-  const isStale = useQuery("topics.areStatesCurrent", {}).data === false;
   const offsetsOf = new Map(currentOf(offsets)?.map((each) => [each.partition, each]));
   const sizeOf = new Map(currentOf(sizes)?.sizes.map((each) => [each.partition, each]));
   const rows = partitions.map((each): PartitionRow => {
@@ -65,7 +65,6 @@ function Partitions({ topic, partitions }: Props) {
   const inSync = partitions.filter(isFullyReplicated).length;
   const offline = partitions.filter(({ leader }) => leader === null).length;
   const warnings = [
-    isStale ? "The leaders and replicas may be out of date: there is no active controller." : null,
     offsets.error && `The offsets are unknown: ${offsets.error.message}`,
     sizes.error && `The sizes are unknown: ${sizes.error.message}`,
     ...(sizes.data?.warnings ?? []),
@@ -82,7 +81,7 @@ function Partitions({ topic, partitions }: Props) {
         <Stat
           label="Partitions"
           value={formatNumber(rows.length)}
-          detail={isStale ? "Replication unknown" : `${formatNumber(inSync)} fully replicated`}
+          detail={isLive.value ? `${formatNumber(inSync)} fully replicated` : "Replication unknown"}
         />
         <Stat label="Replication factor" value={replicationFactorOf(partitions)} />
         <Stat

@@ -21,19 +21,12 @@ export function useTopicRows(listing: readonly Listing[]) {
   const { rates, warning } = useRates(refreshMs);
   const topics = summaries.data?.topics ?? listing;
   const { error } = summaries;
-  const isStale = error !== null;
   const rows = useMemo(
     () =>
-      topics.map(
-        (topic): TopicRow => ({
-          ...topic,
-          ...(isStale && { state: "unknown" }),
-          rate: rates && (rates.get(topic.name) ?? 0),
-        }),
-      ),
-    [topics, rates, isStale],
+      topics.map((topic): TopicRow => ({ ...topic, rate: rates && (rates.get(topic.name) ?? 0) })),
+    [topics, rates],
   );
-  const failure = error && `The list may be incomplete or out of date: ${error.message}`;
+  const failure = error && !summaries.data ? `The states are unknown: ${error.message}` : null;
   const isOffline = rows.some(({ state, sizeBytes }) => state === "offline" && sizeBytes === null);
   const offline = isOffline
     ? "The size of a topic is unknown while all replicas of a partition are offline."
