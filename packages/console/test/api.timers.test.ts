@@ -63,7 +63,7 @@ describe("a query or a change", () => {
 
   test("a huge input, an unknown name and a GET request reach no handler", async () => {
     const handle = vi.fn();
-    const { post } = serve(change(noInput, handle));
+    const { post } = serve(change("none", noInput, handle));
     expect((await post({ body: " ".repeat(5 << 20) })).status).toBe(413);
     const manyValues = `{"ignored":[${"{},".repeat(100_000)}{}]}`;
     expect((await post({ body: manyValues })).status).toBe(400);
@@ -73,7 +73,7 @@ describe("a query or a change", () => {
   });
 
   test("a browser that leaves while it sends its input causes no log message", async () => {
-    const { post, log } = serve(change(noInput, vi.fn()));
+    const { post, log } = serve(change("none", noInput, vi.fn()));
     const body = new ReadableStream({
       pull: (controller) => controller.error(new Error("aborted")),
     });
@@ -139,7 +139,7 @@ describe("a query or a change", () => {
       started.resolve();
       return new Promise<void>(() => {});
     };
-    const late = serve(change(noInput, handle)).post();
+    const late = serve(change("none", noInput, handle)).post();
     await started.promise;
     await vi.advanceTimersByTimeAsync(callDeadlineMs);
     expect(await (await late).text()).toContain("may still be running on the node");
@@ -155,7 +155,9 @@ describe("a query or a change", () => {
   ])("a long change reports its %s after any time", async (_, finish, expected) => {
     useFakeTimers();
     const work = Promise.withResolvers<void>();
-    const lines = linesOf(await serve(longChange(noInput, () => work.promise.then(finish))).post());
+    const lines = linesOf(
+      await serve(longChange("none", noInput, () => work.promise.then(finish))).post(),
+    );
     await vi.advanceTimersByTimeAsync(10 * callDeadlineMs);
     work.resolve();
     expect((await lines).filter(({ kind }) => kind !== "keep-alive")).toEqual(expected);

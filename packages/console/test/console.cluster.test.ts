@@ -22,7 +22,8 @@ test("a node serves the console, which creates a topic, produces and browses", a
   await call("topics.create", { name: topic, partitions: 1, replicationFactor: 1, configs: [] });
   const content = (text: string) => ({ encoding: "text", text });
   const draft = { key: content("ada"), value: content("violin"), headers: [] };
-  await call("messages.produce", { topic, draft });
+  const target: unknown = JSON.parse(await call("topics.identify", { topics: [topic] }));
+  await call("messages.produce", { topic, draft, target });
   await using client = new Client(cluster.clientOptions);
   expect(await client.producer().send(topic, { value: "viola" })).toMatchObject({ offset: 1 });
 

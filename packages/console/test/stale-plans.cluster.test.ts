@@ -19,9 +19,10 @@ test("a reset is refused after its topic has been created again", async () => {
   await create("orders", 5);
   const topics = [{ topic: "orders", partitions: [] }];
   const offsets = await call("groups.previewReset", { group: "billing", to: "latest", topics });
+  const target = { ...(await call("topics.identify", { topics: ["orders"] })), offsets: [] };
   await client.admin().deleteTopics(["orders"]);
   await create("orders", 9);
-  await expect(call("groups.reset", { group: "billing", offsets })).rejects.toThrow(
+  await expect(call("groups.reset", { group: "billing", offsets, target })).rejects.toThrow(
     "created again",
   );
   expect(await client.admin().listGroupOffsets("billing")).toEqual([]);
@@ -44,11 +45,28 @@ test("a purge is refused after its topic has been created again", async () => {
   expect(await client.admin().describeQueue("hooks")).toMatchObject({ unfinished: 9 });
 });
 
+test("a change without the identity of its target is refused", async () => {
+  await create("bare", 1);
+  const input = { topic: "bare", key: "retention.ms", value: "1s" };
+  await expect(call("topics.setConfig", input)).rejects.toThrow(/target.* is invalid/);
+});
+
+test("a deletion by id spares a later topic of that name", async () => {
+  const admin = client.admin();
+  await create("twice", 1);
+  const first = await admin.describeTopics(["twice"]);
+  await admin.deleteTopics(first);
+  await create("twice", 1);
+  await expect(admin.deleteTopics(first)).rejects.toMatchObject({ code: "UNKNOWN_TOPIC_ID" });
+  expect(await admin.describeTopics(["twice"])).toHaveLength(1);
+});
+
 async function previewPurge(topic: string): Promise<object> {
   await create(topic, 5);
   await client.admin().resetQueue(topic, { to: "earliest", topics: [topic] });
   const scope = { group: topic, topics: [topic] };
-  return { ...scope, ...(await call("queues.previewPurge", scope)) };
+  const target = await call("topics.identify", scope);
+  return { ...scope, target, ...(await call("queues.previewPurge", scope)) };
 }
 
 async function create(topic: string, count: number): Promise<void> {

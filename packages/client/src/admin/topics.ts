@@ -1,6 +1,6 @@
-import { apis } from "@sordini/wire";
+import { apis, zeroUuid } from "@sordini/wire";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
-import { topicIdOf } from "../cluster/topic-ids.ts";
+import { isRealTopicId, topicIdOf } from "../cluster/topic-ids.ts";
 import { SordiniError } from "../errors.ts";
 import { changesPerRequestMax, namesPerRequestMax } from "../limits.ts";
 import { warnUser } from "../options/logger.ts";
@@ -82,13 +82,18 @@ export async function createTopics(
 /** See `Admin.deleteTopics`. */
 export async function deleteTopics(
   context: LeadersContext,
-  names: readonly string[],
+  topics: readonly (string | Pick<TopicDescription, "name" | "topicId">)[],
 ): Promise<void> {
+  checkArray(topics, "topics to delete");
+  const ids = new Map<string, string>();
+  const names = topics.map((topic) => {
+    if (typeof topic !== "object" || typeof topic?.topicId !== "string") return topic as string;
+    if (isRealTopicId(topic.topicId)) ids.set(topic.name, topic.topicId);
+    return topic.name;
+  });
   checkNames(names, "topics to delete");
   const deleted = await sendInChunks(names, nameChunks, async (topicNames) => {
-    // Later versions only add deletion by id.
-    const request = { api: apis.deleteTopics, body: { topicNames }, maxVersion: 5 };
-    const { responses } = await change(context, request);
+    const responses = await sendDeletions(context, topicNames, ids);
     for (const { name, errorCode, errorMessage } of responses) {
       if (errorCode !== 0 || !errorMessage) continue;
       warnUser(context.runtime, { topic: name, isAboutResult: true }, errorMessage);
@@ -97,6 +102,23 @@ export async function deleteTopics(
   });
   context.metadata.forget(names);
   throwIfFailed(deleted);
+}
+
+/** Only version 6 takes ids, and it refuses a topic that has both an id and a name. */
+async function sendDeletions(
+  context: RequestContext,
+  topicNames: string[],
+  ids: ReadonlyMap<string, string>,
+) {
+  const api = apis.deleteTopics;
+  if (ids.size === 0)
+    return (await change(context, { api, body: { topicNames }, maxVersion: 5 })).responses;
+  const topics = topicNames.map((name) => {
+    return { name: ids.has(name) ? null : name, topicId: ids.get(name) ?? zeroUuid };
+  });
+  const { responses } = await change(context, { api, body: { topics } });
+  const names = new Map(Array.from(ids, ([name, topicId]) => [topicId, name]));
+  return responses.map((each) => ({ ...each, name: names.get(each.topicId) ?? each.name }));
 }
 
 /** See `Admin.listTopics`. */

@@ -92,9 +92,12 @@ export interface Admin
   createTopics(topics: readonly NewTopic[], options?: CreateTopicsOptions): Promise<CreatedTopic[]>;
   /**
    * Deletes topics and their records for good. Rejects with `TOPIC_DELETION_DISABLED` if
-   * `delete.topic.enable` is false, and with `INVALID_TOPIC_EXCEPTION` for an internal topic.
+   * `delete.topic.enable` is false, and with `INVALID_TOPIC_EXCEPTION` for an internal topic. With a
+   * `topicId`, a later topic of that name is kept, and the call rejects with `UNKNOWN_TOPIC_ID`.
    */
-  deleteTopics(names: readonly string[]): Promise<void>;
+  deleteTopics(
+    topics: readonly (string | Pick<TopicDescription, "name" | "topicId">)[],
+  ): Promise<void>;
   /** Lists the cluster's topics. Rejects like any `Admin` call. */
   listTopics(): Promise<TopicListing[]>;
   /** Returns the partitions, leaders and replicas of each topic. Rejects if one is unknown. */

@@ -2,7 +2,8 @@
 // leave long computations to a worker. Its input and its output are plain JSON.
 
 import type { Admin, ClientApi } from "@sordini/client";
-import type { GenericSchema, InferInput, InferOutput } from "valibot";
+import { type GenericSchema, type InferInput, type InferOutput, intersect, object } from "valibot";
+import { identities, refuseRecreated, type Targeted, type TargetKind } from "./targets.ts";
 
 /** The logged-in user of a request. */
 export interface HttpUser {
@@ -55,6 +56,16 @@ export interface CallEndpoint<Kind, Schema extends GenericSchema, Output> {
   handle(input: InferOutput<Schema>, context: CallContext): Output | Promise<Output>;
 }
 
+export interface ChangeEndpoint<Kind extends TargetKind, Schema extends GenericSchema, Output>
+  extends CallEndpoint<"change", Schema, Output> {
+  readonly target: Kind;
+}
+
+type ChangeHandler<Kind extends TargetKind, Schema extends GenericSchema, Output> = (
+  input: InferOutput<Schema> & Targeted<Kind>,
+  context: CallContext,
+) => Output | Promise<Output>;
+
 export interface StreamEndpoint<Schema extends GenericSchema, Item> {
   readonly kind: "stream";
   readonly schema: Schema;
@@ -85,24 +96,36 @@ export function query<Schema extends GenericSchema, Output>(
   return { kind: "query", schema, handle };
 }
 
-/** Defines an endpoint that changes the cluster. The page never repeats it by itself. */
-export function change<Schema extends GenericSchema, Output>(
+/**
+ * Defines an endpoint that changes the cluster. The page never repeats it by itself. The handler
+ * runs only if the target is still the one that the page has shown.
+ */
+export function change<Kind extends TargetKind, Schema extends GenericSchema, Output>(
+  target: Kind,
   schema: Schema,
-  handle: Handler<Schema, Output | Promise<Output>>,
-): CallEndpoint<"change", Schema, Output> {
-  return { kind: "change", schema, handle };
+  handle: ChangeHandler<Kind, Schema, Output>,
+): ChangeEndpoint<Kind, Schema, Output> {
+  const identity: GenericSchema | null = identities[target];
+  // `ChangeDialog` adds the identity, so the type of the page's input leaves it out.
+  const whole: GenericSchema = identity
+    ? intersect([schema, object({ target: identity })])
+    : schema;
+  return {
+    kind: "change",
+    target,
+    schema: whole as Schema,
+    async handle(input, context) {
+      if (identity) await refuseRecreated(context.admin, input as Targeted<"topic">);
+      return handle(input as InferOutput<Schema> & Targeted<Kind>, context);
+    },
+  };
 }
 
 /**
  * Defines a change whose duration grows with the data. It has no deadline, and its result is the
  * only item of a stream, whose keep-alive lines keep the browser and any proxy waiting.
  */
-export function longChange<Schema extends GenericSchema, Output>(
-  schema: Schema,
-  handle: Handler<Schema, Output | Promise<Output>>,
-): CallEndpoint<"change", Schema, Output> {
-  return { ...change(schema, handle), isLong: true };
-}
+export const longChange: typeof change = (...args) => ({ ...change(...args), isLong: true });
 
 /**
  * Defines an endpoint that sends items until its generator returns. It has no deadline, and is

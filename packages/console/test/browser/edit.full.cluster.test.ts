@@ -145,8 +145,8 @@ describeConsole("editing and producing records", { settings }, (fixture) => {
     await fixture.client.admin().deleteTopics([topic]);
     await create(topic, [{ key: "other", value: "unseen" }]);
     await button(page, action).click();
-    const outcome = page.getByText(/Stored at|deleted and created again/).first();
-    expect(await outcome.innerText()).toContain("deleted and created again");
+    const outcome = page.getByText(/Stored at|created again/).first();
+    expect(await outcome.innerText()).toContain("created again");
     expect(await readLast(topic)).toEqual(["other", "unseen"]);
   });
 

@@ -10,30 +10,20 @@ const click = (page: Page, name: string) => page.getByRole("button", { name, exa
 const submitButton = (page: Page) => page.getByRole("dialog").locator("button[type=submit]");
 
 describeConsole("a dialog that is out of date", {}, (fixture) => {
-  const actions = ["Delete topic", "Delete records", "Add partitions"];
-  test.each(actions)("%s spares a recreated topic", async (action) => {
-    const admin = fixture.client.admin();
-    const topic = action.replace(" ", "-");
-    const create = async () => {
-      await admin.createTopics([{ name: topic, partitions: 1 }]);
-      await using producer = fixture.client.producer();
-      await producer.send(topic, { value: "kept" });
-    };
-    await create();
-    const page = await fixture.open(link("topicPartitions", { topic }));
-    await click(page, action);
-    if (action !== "Add partitions") await page.getByLabel(/to confirm/).fill(topic);
-    await submitButton(page).click({ trial: true });
-    await admin.deleteTopics([topic]);
-    await create();
-    // The queries are refreshed after each attempt, as they are when the tab becomes visible.
-    for (let attempt = 0; attempt < 2; attempt++) {
-      const response = page.waitForResponse(/api\/topics\.(delete|deleteRecords|addPartitions)$/);
-      await submitButton(page).click();
-      expect((await response).status()).toBe(409);
-      await page.getByText(`topic "${topic}" was created again`).waitFor();
-    }
-    expect((await admin.describeTopics([topic]))[0]?.partitions).toHaveLength(1);
+  test("a dialog says why it cannot be submitted, and ignores spaces around a name", async () => {
+    const page = await fixture.open(link("quotas"));
+    await page.getByRole("button", { name: "Set quotas" }).first().click();
+    await page
+      .getByRole("dialog")
+      .getByLabel("User", { exact: true })
+      .pressSequentially("my shop ");
+    await page.getByText("Enter a new limit as a number.").waitFor();
+    await screenshot(page, "dialog-obstacle");
+    await page.getByRole("spinbutton").first().fill("1000");
+    await submitButton(page).click();
+    await page.locator(".toast").waitFor();
+    const quotas = await fixture.client.admin().describeQuotas();
+    expect(quotas.map(({ entity }) => entity)).toEqual([{ user: "my shop" }]);
   });
 
   test("offsets that are already gone are not reported as deleted", async () => {

@@ -15,5 +15,5 @@ export const backupEndpoints = {
 
   "backups.list": query(v.object({}), (_, { admin }) => admin.listBackups({ limit: 20 })),
 
-  "backups.create": change(v.object({}), (_, { admin }) => admin.createBackup()),
+  "backups.create": change("none", v.object({}), (_, { admin }) => admin.createBackup()),
 };

@@ -42,6 +42,7 @@ export const clusterEndpoints = {
 
   /** A node id of null means all brokers, and a value of null removes the override. */
   "cluster.setConfig": change(
+    "none",
     v.object({ nodeId: v.nullable(nodeId), key: v.string(), value: v.nullable(v.string()) }),
     ({ nodeId, key, value }, { admin }) =>
       setConfig(admin, { resource: configResourceOf(nodeId), key, value }),
@@ -56,11 +57,11 @@ export const clusterEndpoints = {
     return isOn ? admin.startMaintenance(nodeId, options) : admin.endMaintenance(nodeId, options);
   }),
 
-  "cluster.setMaintenance": change(maintenance, ({ nodeId, isOn }, { admin }) =>
+  "cluster.setMaintenance": change("none", maintenance, ({ nodeId, isOn }, { admin }) =>
     isOn ? admin.startMaintenance(nodeId) : admin.endMaintenance(nodeId),
   ),
 
-  "cluster.electLeaders": change(v.object({}), async (_, { admin }) => {
+  "cluster.electLeaders": change("none", v.object({}), async (_, { admin }) => {
     const results = await admin.electLeaders();
     const needed = results.filter(({ error }) => error?.code !== "ELECTION_NOT_NEEDED");
     throwIfAllFailed(needed);
@@ -113,7 +114,7 @@ export const clusterEndpoints = {
     withAge(await admin.describeTransaction(transactionalId)),
   ),
 
-  "cluster.abortTransaction": change(transaction, ({ transactionalId }, { admin }) =>
+  "cluster.abortTransaction": change("none", transaction, ({ transactionalId }, { admin }) =>
     admin.abortTransaction(transactionalId),
   ),
 };

@@ -2,7 +2,7 @@ import type { GroupLag, GroupReset } from "@sordini/client";
 import * as v from "valibot";
 import { change, query } from "../endpoint.ts";
 import { position, selection, toSources } from "../inputs.ts";
-import { fromPlan, offsetPlan, toPlan } from "../offset-plans.ts";
+import { fromPlan, offsetPlan } from "../offset-plans.ts";
 
 const ofGroup = v.object({ group: v.string() });
 
@@ -41,23 +41,21 @@ export const groupEndpoints = {
     };
   }),
 
-  "groups.previewReset": query(reset, async (input, { admin }) =>
-    toPlan(
-      admin,
-      await admin.resetGroupOffsets(input.group, toReset(input), { validateOnly: true }),
-    ),
+  "groups.previewReset": query(reset, (input, { admin }) =>
+    admin.resetGroupOffsets(input.group, toReset(input), { validateOnly: true }),
   ),
 
-  "groups.reset": change(confirmedReset, async ({ group, offsets }, { admin }) =>
-    admin.resetGroupOffsets(group, { offsets: await fromPlan(admin, offsets) }),
+  "groups.reset": change("group", confirmedReset, ({ group, offsets }, { admin }) =>
+    admin.resetGroupOffsets(group, { offsets: fromPlan(offsets) }),
   ),
 
   "groups.deleteOffsets": change(
+    "group",
     v.object({ group: v.string(), topics: selections }),
     ({ group, topics }, { admin }) => admin.deleteGroupOffsets(group, topics.flatMap(toSources)),
   ),
 
-  "groups.delete": change(ofGroup, ({ group }, { admin }) => admin.deleteGroups([group])),
+  "groups.delete": change("group", ofGroup, ({ group }, { admin }) => admin.deleteGroups([group])),
 };
 
 function toReset({ to, topics }: v.InferOutput<typeof reset>): GroupReset {

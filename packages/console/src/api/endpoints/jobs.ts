@@ -42,6 +42,7 @@ export const jobEndpoints = {
   }),
 
   "jobs.change": change(
+    "queue",
     v.object({
       queue: queueName,
       id: v.string(),

@@ -144,10 +144,14 @@ export const messagesEndpoints = {
     return { jsonLine, losses };
   }),
 
-  "messages.produce": change(v.object({ ...edit.entries, ...destination }), async (input, call) => {
-    const { record } = await encodeEdit(call, input);
-    return sendRecord(contextOf(call), input.topic, { ...record, partition: input.partition });
-  }),
+  "messages.produce": change(
+    "topic",
+    v.object({ ...edit.entries, ...destination }),
+    async (input, call) => {
+      const { record } = await encodeEdit(call, input);
+      return sendRecord(contextOf(call), input.topic, { ...record, partition: input.partition });
+    },
+  ),
 
   /** Returns the job that a dead letter stands for, and the copy that could be sent back. */
   "messages.deadLetter": query(v.object(address), async (source, call) => {
@@ -164,6 +168,7 @@ export const messagesEndpoints = {
   }),
 
   "messages.resend": change(
+    "topic",
     v.object({
       ...destination,
       ...recipients,
@@ -193,6 +198,7 @@ export const messagesEndpoints = {
   ),
 
   "messages.redrive": change(
+    "topic",
     v.object({ ...redriveSource, allowedTopics: v.pipe(v.array(topic), v.maxLength(1_000)) }),
     (input, call) =>
       call

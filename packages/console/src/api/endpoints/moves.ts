@@ -33,21 +33,25 @@ export const moveEndpoints = {
 
   "moves.plan": query(work, (input, { admin }) => start(admin, input, { validateOnly: true })),
 
-  "moves.start": change(work, async (input, { admin }) => {
+  "moves.start": change("none", work, async (input, { admin }) => {
     const { moves, omittedCount } = await start(admin, input, { validateOnly: false });
     return { moveCount: moves.length + omittedCount };
   }),
 
-  "moves.stop": change(work, async ({ drain }, { admin }) => {
+  "moves.stop": change("none", work, async ({ drain }, { admin }) => {
     if (drain === null) return admin.stopBalancing();
     await admin.cancelDrain(drain);
     return null;
   }),
 
-  "moves.cancel": change(v.object({ partitions: v.array(selection) }), async (input, { admin }) => {
-    const cancelled = await admin.cancelMoves(input.partitions);
-    return { cancelledCount: cancelled.length };
-  }),
+  "moves.cancel": change(
+    "topic",
+    v.object({ partitions: v.array(selection) }),
+    async (input, { admin }) => {
+      const cancelled = await admin.cancelMoves(input.partitions);
+      return { cancelledCount: cancelled.length };
+    },
+  ),
 
   /** Sends the progress of a drain or a balancing run, including planned moves, until it ends. */
   "moves.follow": stream(work, async function* ({ drain }, { admin, signal }) {

@@ -35,6 +35,7 @@ export const queueEndpoints = {
 
   /** Returns whether the queue was paused before, or null if that is unknown. */
   "queues.setPaused": change(
+    "queue",
     v.object({ queue: queueName, verb: v.picklist(["pause", "resume"]) }),
     async ({ queue, verb }, { admin }) => {
       const { isPaused } = await describeDelivery(admin, queue);
@@ -43,14 +44,14 @@ export const queueEndpoints = {
     },
   ),
 
-  "queues.retryAll": longChange(queueName, async (queue, { admin }) => {
+  "queues.retryAll": longChange("queue", queueName, async (queue, { admin }) => {
     const delivery = await describeDelivery(admin, queue);
     return { count: await admin.retryAllJobs(queue), delivery };
   }),
 
   "queues.previewPurge": query(purgeScope, (scope, { admin }) => planPurge(admin, scope)),
 
-  "queues.purge": change(purgePlan, (plan, { admin }) => purge(admin, plan)),
+  "queues.purge": change("queue", purgePlan, (plan, { admin }) => purge(admin, plan)),
 };
 
 function toRow({ partitions, workers, ...queue }: QueueDescription) {

@@ -94,6 +94,7 @@ export const schemaEndpoints = {
   }),
 
   "schemas.register": change(
+    "subject",
     v.object({
       subject,
       schema,
@@ -114,6 +115,7 @@ export const schemaEndpoints = {
 
   /** Deletes one version, or the whole subject if there is no `version`. */
   "schemas.delete": change(
+    "subject",
     v.object({ subject, version: v.optional(positiveInt32), permanent: v.boolean() }),
     async ({ version, permanent, ...input }, { client }) => {
       const registry = client.schemaRegistry();
@@ -123,6 +125,7 @@ export const schemaEndpoints = {
   ),
 
   "schemas.setCompatibility": change(
+    "subject",
     v.object({ subject: scope, level: v.nullable(v.picklist(compatibilityLevels)) }),
     async ({ level, ...input }, { client }) => {
       const registry = client.schemaRegistry();
@@ -135,6 +138,7 @@ export const schemaEndpoints = {
   ),
 
   "schemas.setMode": change(
+    "subject",
     v.object({ subject: scope, mode: v.nullable(v.picklist(registryModes)), force: v.boolean() }),
     async ({ mode, force, ...input }, { client }) => {
       const registry = client.schemaRegistry();
@@ -145,7 +149,9 @@ export const schemaEndpoints = {
     },
   ),
 
-  "schemas.takeOver": change(v.object({}), (_, { client }) => client.schemaRegistry().takeOver()),
+  "schemas.takeOver": change("none", v.object({}), (_, { client }) =>
+    client.schemaRegistry().takeOver(),
+  ),
 };
 
 /** `latest` is null for all subjects if their schemas are too large for one response. */

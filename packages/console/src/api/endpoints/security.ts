@@ -51,19 +51,21 @@ export const securityEndpoints = {
 
   "security.users": query(v.object({}), (_, { admin }) => admin.describeUsers()),
   "security.setUser": change(
+    "none",
     v.object({ name: v.string(), password: v.string(), isNew: v.boolean() }),
     async ({ isNew, ...user }, { admin }) => {
       await checkUser(admin, { name: user.name, isNew });
       await admin.setUser(user);
     },
   ),
-  "security.deleteUser": change(v.object({ name: v.string() }), ({ name }, { admin }) =>
+  "security.deleteUser": change("none", v.object({ name: v.string() }), ({ name }, { admin }) =>
     admin.deleteUser(name),
   ),
 
   "security.acls": query(v.object({}), (_, { admin }) => admin.describeAcls()),
   /** The brokers accept an ACL that exists, and do not report it. */
   "security.createAcls": change(
+    "none",
     v.object({ acls: v.pipe(v.array(acl), v.maxLength(100)) }),
     async ({ acls }, { admin }) => {
       const found = await Promise.all(acls.map((each) => admin.describeAcls(each)));
@@ -73,7 +75,7 @@ export const securityEndpoints = {
     },
   ),
   /** All fields are required, so the filter selects exactly one ACL. */
-  "security.deleteAcl": change(acl, (filter, { admin }) => admin.deleteAcls([filter])),
+  "security.deleteAcl": change("none", acl, (filter, { admin }) => admin.deleteAcls([filter])),
   "security.checkAccess": query(
     v.object({
       ...resource,
@@ -86,6 +88,7 @@ export const securityEndpoints = {
 
   "security.quotas": query(v.object({}), (_, { admin }) => admin.describeQuotas()),
   "security.alterQuotas": change(
+    "none",
     v.object({
       entity: v.object({ user: entityName, clientId: entityName, ip: entityName }),
       limits: v.object({

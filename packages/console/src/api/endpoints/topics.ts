@@ -6,7 +6,7 @@ import { readConfigs, setConfig, toConfigValue } from "../configs.ts";
 import { change, query } from "../endpoint.ts";
 import { EndpointError, throwIfAllFailed } from "../failures.ts";
 import { wholeNumber } from "../inputs.ts";
-import { readTopicId, refuseRecreated } from "../topics/identity.ts";
+import { identify, topicIdOf } from "../targets.ts";
 import { describePartitions, readOffsets, readSizes } from "../topics/partitions.ts";
 import {
   deleteRecords,
@@ -19,8 +19,6 @@ const ofTopic = v.object({ topic: v.string() });
 
 const confirmed = v.object({
   topic: v.string(),
-  /** The id that the topic had when the dialog opened. */
-  topicId: v.string(),
   /** True if the preview has shown risks. It is what `--yes` is in the CLI. */
   acceptsRisks: v.optional(v.boolean(), false),
 });
@@ -56,7 +54,9 @@ export const topicEndpoints = {
     });
   }),
 
-  "topics.id": query(ofTopic, ({ topic }, { admin }) => readTopicId(admin, topic)),
+  "topics.identify": query(v.object({ topics: v.array(v.string()) }), ({ topics }, { admin }) =>
+    identify(admin, topics),
+  ),
 
   "topics.partitions": query(ofTopic, ({ topic }, { admin }) => describePartitions(admin, topic)),
 
@@ -88,7 +88,7 @@ export const topicEndpoints = {
     return admin.summarizeGroups({ topic });
   }),
 
-  "topics.create": change(newTopic, async ({ configs, ...topic }, { admin }) => {
+  "topics.create": change("none", newTopic, async ({ configs, ...topic }, { admin }) => {
     const config = Object.fromEntries(
       configs.map(([key, text]) => [key, toConfigValue(key, text)]),
     );
@@ -97,24 +97,26 @@ export const topicEndpoints = {
 
   /** A value of null reverts to the default. */
   "topics.setConfig": change(
+    "topic",
     v.object({ topic: v.string(), key: v.string(), value: v.nullable(v.string()) }),
     ({ topic, key, value }, { admin }) =>
       setConfig(admin, { resource: { type: "topic", name: topic }, key, value }),
   ),
 
   "topics.addPartitions": change(
+    "topic",
     v.object({ ...confirmed.entries, count: wholeNumber }),
-    async ({ topic, topicId, count, acceptsRisks }, { admin, client }) => {
+    async ({ topic, count, acceptsRisks }, { admin, client }) => {
       if (!acceptsRisks) {
         const { risks, warnings } = await checkAddedPartitions(client, topic);
         refuseRisks([...risks, ...warnings]);
       }
-      await refuseRecreated(admin, topic, topicId);
       await admin.createPartitions([{ name: topic, count }]);
     },
   ),
 
   "topics.setReplicationFactor": change(
+    "topic",
     v.object({ topic: v.string(), replicationFactor: wholeNumber }),
     async ({ topic, replicationFactor }, { admin }) => {
       const changes = await admin.alterReplicationFactor(topic, replicationFactor);
@@ -126,14 +128,16 @@ export const topicEndpoints = {
     planDeletion(admin, input),
   ),
 
-  "topics.deleteRecords": change(deletionPlan, (plan, { admin }) => deleteRecords(admin, plan)),
+  "topics.deleteRecords": change("topic", deletionPlan, (plan, { admin }) =>
+    deleteRecords(admin, plan, topicIdOf(plan)),
+  ),
 
   "topics.delete": change(
+    "topic",
     confirmed,
-    async ({ topic, topicId, acceptsRisks }, { admin, client }) => {
+    async ({ topic, target, acceptsRisks }, { admin, client }) => {
       if (!acceptsRisks) refuseRisks(await checkDeletedTopics(client, [topic]));
-      await refuseRecreated(admin, topic, topicId);
-      await admin.deleteTopics([topic]);
+      await admin.deleteTopics([{ name: topic, topicId: topicIdOf({ topic, target }) }]);
     },
   ),
 };

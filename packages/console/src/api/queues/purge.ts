@@ -4,7 +4,7 @@ import type { Admin } from "@sordini/client";
 import * as v from "valibot";
 import { EndpointError } from "../failures.ts";
 import { wholeNumber } from "../inputs.ts";
-import { fromPlan, offsetPlan, toPlan } from "../offset-plans.ts";
+import { fromPlan, offsetPlan } from "../offset-plans.ts";
 
 export const purgeScope = v.object({ group: v.string(), topics: v.array(v.string()) });
 
@@ -19,8 +19,7 @@ type PurgeScope = v.InferOutput<typeof purgeScope>;
 
 /** Returns the new start offsets, and the jobs that they remove. A null count is unknown. */
 export async function planPurge(admin: Admin, { group, topics }: PurgeScope) {
-  const planned = await admin.resetQueue(group, { to: "latest", topics }, { validateOnly: true });
-  const offsets = await toPlan(admin, planned);
+  const offsets = await admin.resetQueue(group, { to: "latest", topics }, { validateOnly: true });
   // The jobs are counted afterwards, so that the counts include every job below the offsets.
   return { offsets, ...(await countJobs(admin, { group, topics })) };
 }
@@ -32,7 +31,7 @@ export async function purge(admin: Admin, plan: v.InferOutput<typeof purgePlan>)
     const message = "The queue may have more dead jobs than you confirmed, so nothing was purged.";
     throw new EndpointError(message, { status: 409, code: "INVALID_RECORD_STATE" });
   }
-  await admin.resetQueue(plan.group, { offsets: await fromPlan(admin, plan.offsets) });
+  await admin.resetQueue(plan.group, { offsets: fromPlan(plan.offsets) });
   return { dead };
 }
 

@@ -4,13 +4,11 @@ import type { Admin, ListedOffset } from "@sordini/client";
 import * as v from "valibot";
 import { EndpointError } from "../failures.ts";
 import { position, selection, toSources, wholeNumber } from "../inputs.ts";
-import { readTopicId, refuseRecreated } from "./identity.ts";
 
 export const recordDeletion = v.object({ ...selection.entries, before: position });
 
 export const deletionPlan = v.object({
   topic: v.string(),
-  topicId: v.string(),
   partitions: v.array(v.object({ partition: wholeNumber, beforeOffset: wholeNumber })),
 });
 
@@ -22,9 +20,7 @@ export async function planDeletion(
   { before, ...selected }: v.InferOutput<typeof recordDeletion>,
 ) {
   const { topic } = selected;
-  // The id comes first, so that the plan cannot be applied to a later topic of the same name.
-  const topicId = await readTopicId(admin, topic);
-  // The end offsets come next, so that a record that arrives during the lookup of a time is kept.
+  // The end offsets come first, so that a record that arrives during the lookup of a time is kept.
   const ends = await admin.listOffsets(toSources(selected), "latest");
   const isLookup = typeof before !== "number" && before !== "latest";
   const found = isLookup ? await admin.listOffsets(ends, before) : [];
@@ -38,14 +34,13 @@ export async function planDeletion(
     }
     return { partition, beforeOffset };
   });
-  return narrow(admin, { topic, topicId, partitions: requested });
+  return narrow(admin, { topic, partitions: requested });
 }
 
 /** Returns what it has deleted. If only some partitions fail, the error says so. */
-export async function deleteRecords(admin: Admin, confirmed: DeletionPlan) {
-  await refuseRecreated(admin, confirmed.topic, confirmed.topicId);
+export async function deleteRecords(admin: Admin, confirmed: DeletionPlan, topicId: string) {
   const remaining = await narrow(admin, confirmed);
-  const { topic, topicId, partitions } = remaining.plan;
+  const { topic, partitions } = remaining.plan;
   await admin.deleteRecords(partitions.map((each) => ({ topic, topicId, ...each })));
   return remaining;
 }
@@ -59,7 +54,7 @@ async function narrow(admin: Admin, plan: DeletionPlan) {
     beforeOffset - (startOf.get(partition) as number);
   const partitions = plan.partitions.filter((each) => lossOf(each) > 0);
   const offsetCount = partitions.reduce((sum, each) => sum + lossOf(each), 0);
-  return { plan: { ...plan, partitions }, offsetCount };
+  return { plan: { topic: plan.topic, partitions }, offsetCount };
 }
 
 function offsetOf({ partition, offset }: ListedOffset): number {

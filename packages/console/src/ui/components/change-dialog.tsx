@@ -1,14 +1,16 @@
 import type { CliCommand } from "@sordini/base/commands";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import type { Endpoints } from "../../api/endpoints/index.ts";
+import type { Targeted } from "../../api/targets.ts";
 import type { ChangeName, Input, Output } from "../client/calls.ts";
-import { runChange } from "../client/hooks.ts";
+import { type Query, runChange } from "../client/hooks.ts";
 import type { ApiError } from "../client/http.ts";
 import { Button } from "./button.tsx";
 import { CodeBlock } from "./code.tsx";
 import { Dialog } from "./dialog.tsx";
 import { Notice } from "./display.tsx";
-import { TextField } from "./fields.tsx";
+import { NameField } from "./fields.tsx";
 import { ErrorNotice } from "./states.tsx";
 import { toast } from "./toasts.tsx";
 
@@ -20,8 +22,8 @@ export interface ChangeDialogProps<Name extends ChangeName> {
   /** The text of the submit button, such as "Create topic". */
   readonly action: string;
   readonly endpoint: Name;
-  /** Null disables the submit button, while the fields do not yet describe a change. */
-  readonly input: Input<Name> | null;
+  /** The change, or a sentence that tells the user why it cannot be submitted yet. */
+  readonly input: Input<Name> | string;
   /** The commands that make the same change, from `cli()`. */
   readonly command: CliCommand | readonly CliCommand[];
   /** What will be lost. It marks the change as destructive. */
@@ -40,13 +42,24 @@ export interface ChangeDialogProps<Name extends ChangeName> {
   readonly children?: ComponentChildren;
 }
 
+type Shown<Identity> = Pick<Query<Identity>, "data" | "error">;
+
+/** A change of a topic, group or queue needs its identity, from `useTarget`. */
+type TargetProps<Name extends ChangeName> =
+  Targeted<Endpoints[Name]["target"]> extends { target: infer Identity }
+    ? { readonly target: Shown<Identity> }
+    : { readonly target?: undefined };
+
 /** Every change goes through this dialog, so every change shows its command and its errors. */
-export function ChangeDialog<Name extends ChangeName>(props: ChangeDialogProps<Name>) {
-  const { title, action, input, command, warning, confirmName } = props;
+export function ChangeDialog<Name extends ChangeName>(
+  props: ChangeDialogProps<Name> & TargetProps<NoInfer<Name>>,
+) {
+  const { title, action, command, warning, confirmName } = props;
   const { submit, close, clearError, isRunning, error } = useSubmission(props);
   const [typedName, setTypedName] = useState("");
   const [hasEscaped, setEscaped] = useState(false);
-  const canSubmit = input !== null && (confirmName === undefined || typedName === confirmName);
+  const request = useRequest(props, typedName);
+  const isBlocked = typeof request === "string";
   const commands = [command].flat();
   const isDestructive = warning !== undefined || confirmName !== undefined;
 
@@ -60,11 +73,12 @@ export function ChangeDialog<Name extends ChangeName>(props: ChangeDialogProps<N
       {error?.isTemporary && (
         <Notice tone="warning">The change may have been made. Check before you retry.</Notice>
       )}
+      {isBlocked && <p class="dialog-obstacle muted small">{request}</p>}
       <Button onClick={close}>Cancel</Button>
       <Button
         type="submit"
         variant={isDestructive ? "danger" : "primary"}
-        disabled={!canSubmit}
+        disabled={isBlocked}
         isBusy={isRunning}
       >
         {action}
@@ -77,7 +91,7 @@ export function ChangeDialog<Name extends ChangeName>(props: ChangeDialogProps<N
       wide={props.wide}
       footer={footer}
       onClose={close}
-      onSubmit={() => canSubmit && !isRunning && void submit(input)}
+      onSubmit={() => !isBlocked && !isRunning && void submit(request)}
       onEdit={() => {
         clearError();
         setEscaped(false);
@@ -87,7 +101,7 @@ export function ChangeDialog<Name extends ChangeName>(props: ChangeDialogProps<N
       {props.children}
       {warning !== undefined && <Notice tone="warning">{warning}</Notice>}
       {confirmName !== undefined && (
-        <TextField
+        <NameField
           label={`Type "${confirmName}" to confirm`}
           value={typedName}
           onChange={setTypedName}
@@ -102,6 +116,20 @@ export function ChangeDialog<Name extends ChangeName>(props: ChangeDialogProps<N
       )}
     </Dialog>
   );
+}
+
+/** Returns the input with its target, or why the change cannot be submitted. */
+function useRequest<Name extends ChangeName>(
+  { input, target, confirmName }: ChangeDialogProps<Name> & { target?: Shown<unknown> | undefined },
+  typedName: string,
+): Input<Name> | string {
+  // The dialog keeps the first identity, so that it never turns to a later target of that name.
+  const first = useRef<unknown>(undefined);
+  first.current ??= target?.data;
+  if (target && !first.current) return target.error?.message ?? "Waiting for the cluster.";
+  if (typeof input === "string") return input;
+  if (confirmName && typedName !== confirmName.trim()) return "Type the name exactly as shown.";
+  return { ...input, target: first.current };
 }
 
 function useSubmission<Name extends ChangeName>(props: ChangeDialogProps<Name>) {

@@ -6,7 +6,7 @@
 
 import { Search } from "lucide-preact";
 import type { ComponentChildren } from "preact";
-import { useId } from "preact/hooks";
+import { useId, useState } from "preact/hooks";
 import { applyShownEdit, withLineFeeds } from "../text/line-breaks.ts";
 import "./fields.css";
 
@@ -72,6 +72,16 @@ export function TextField(props: TextFieldProps) {
       )}
     </Field>
   );
+}
+
+/** A field for the name of anything. Spaces around the name are not part of its value. */
+export function NameField({ value, onChange, ...props }: TextFieldProps) {
+  const [typed, setTyped] = useState(value);
+  const edit = (text: string) => {
+    setTyped(text);
+    onChange(text.trim());
+  };
+  return <TextField {...props} value={typed.trim() === value ? typed : value} onChange={edit} />;
 }
 
 /** A field for code, such as a record or a schema. It keeps carriage returns. */

@@ -11,6 +11,7 @@ export * from "./fields.tsx";
 export * from "./page.tsx";
 export * from "./states.tsx";
 export * from "./table.tsx";
+export * from "./target.ts";
 export * from "./toasts.tsx";
 export * from "./topic-layout.tsx";
 export * from "./warnings.tsx";

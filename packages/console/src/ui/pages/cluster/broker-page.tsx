@@ -168,7 +168,9 @@ function MaintenanceDialog(props: { nodeId: number; isOn: boolean; onClose: () =
       title={`${action} of broker ${nodeId}`}
       action={action}
       endpoint="cluster.setMaintenance"
-      input={preview.data && preview.error === null ? { nodeId, isOn } : null}
+      input={
+        preview.data && preview.error === null ? { nodeId, isOn } : "This needs a preview first."
+      }
       command={cli("broker maintenance", [nodeId], { off: !isOn })}
       success={({ leadersLeft }) => {
         if (!isOn) return `Broker ${nodeId} is active again.`;

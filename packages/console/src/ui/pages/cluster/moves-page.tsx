@@ -18,6 +18,7 @@ import {
   SelectField,
   Table,
   textColumn,
+  useTarget,
 } from "../../components/index.ts";
 import {
   formatByteRate,
@@ -216,9 +217,9 @@ function CancelDialog(props: Moves & { move: PartitionMove | "all"; onClose: () 
   const { move, moves, brokers, isBalancing, onClose } = props;
   const isAll = move === "all";
   // Topics are named instead of partitions, so that a move that ends in between is not an error.
-  const partitions = isAll
-    ? [...new Set(moves.map(({ topic }) => topic))]
-    : [{ topic: move.topic, partition: move.partition }];
+  const [topics] = useState(() => [...new Set((isAll ? moves : [move]).map(({ topic }) => topic))]);
+  const running = topics.filter((name) => moves.some(({ topic }) => topic === name));
+  const partitions = isAll ? running : [{ topic: move.topic, partition: move.partition }];
   const operands = isAll ? [] : [`${move.topic}:${move.partition}`];
   const isDraining = brokers.some((broker) => broker.mode === "draining" && broker.partitions > 0);
   return (
@@ -226,7 +227,8 @@ function CancelDialog(props: Moves & { move: PartitionMove | "all"; onClose: () 
       title={isAll ? "Cancel all moves" : `Cancel the move of ${partitionName(move)}`}
       action={isAll ? "Cancel the moves" : "Cancel the move"}
       endpoint="moves.cancel"
-      input={partitions.length > 0 ? { partitions } : null}
+      target={useTarget(topics)}
+      input={partitions.length > 0 ? { partitions } : "These moves have ended."}
       command={cli("partition cancel", operands, { all: isAll })}
       warning="A partition returns to its original replicas, and the new copies are deleted."
       success={({ cancelledCount }) => `Cancelled ${formatCount(cancelledCount, "move")}.`}

@@ -43,7 +43,7 @@ export function PlanDialog({ drain, children, ...handlers }: PlanDialogProps) {
       title={isDrain ? `Drain broker ${drain}` : "Balance the cluster"}
       action={isDrain ? "Start drain" : "Start balancing"}
       endpoint="moves.start"
-      input={isUseful ? { drain } : null}
+      input={isUseful ? { drain } : "This needs a plan with moves."}
       command={isDrain ? cli("broker drain", [drain]) : cli("cluster balance")}
       warning={isDrain && isUseful ? warning : undefined}
       success={({ moveCount }) => {

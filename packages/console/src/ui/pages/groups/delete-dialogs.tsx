@@ -5,15 +5,10 @@ import { navigate } from "../../routing/location.ts";
 import { formatCount } from "../../text/format.ts";
 import { selectionArgument } from "../../text/offsets.ts";
 import { ActiveNotice } from "./active-notice.tsx";
-import type { Group } from "./model.ts";
 import { usePartitionChoice } from "./partition-choice.tsx";
+import type { GroupDialogProps } from "./target.ts";
 
-interface Props {
-  readonly group: Group;
-  readonly onClose: () => void;
-}
-
-export function DeleteOffsetsDialog({ group, onClose }: Props) {
+export function DeleteOffsetsDialog({ group, target, onClose }: GroupDialogProps) {
   const { fields, selections } = usePartitionChoice(group, { chooseAll: false });
   const committed = group.partitions.filter(
     ({ topic, partition, offset }) =>
@@ -36,7 +31,12 @@ export function DeleteOffsetsDialog({ group, onClose }: Props) {
       title="Delete offsets"
       action="Delete offsets"
       endpoint="groups.deleteOffsets"
-      input={topics.length > 0 ? { group: group.group, topics } : null}
+      target={target}
+      input={
+        topics.length > 0
+          ? { group: group.group, topics }
+          : "Choose partitions that have an offset."
+      }
       command={cli("group delete-offsets", [group.group], {
         topic: selections?.map(selectionArgument) ?? "TOPIC",
       })}
@@ -64,14 +64,15 @@ export function DeleteOffsetsDialog({ group, onClose }: Props) {
   );
 }
 
-export function DeleteGroupDialog({ group, onClose }: Props) {
+export function DeleteGroupDialog({ group, target, onClose }: GroupDialogProps) {
   const name = group.group;
   return (
     <ChangeDialog
       title="Delete the group"
       action="Delete group"
       endpoint="groups.delete"
-      input={group.members.length === 0 ? { group: name } : null}
+      target={target}
+      input={group.members.length === 0 ? { group: name } : "The group must have no members."}
       command={cli("group delete", [name])}
       warning="This deletes the group with all of its committed offsets, and cannot be undone."
       success={`Deleted group "${name}".`}

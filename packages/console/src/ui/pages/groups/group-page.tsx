@@ -44,6 +44,7 @@ import { type Group, type PartitionLag, timeLag, totalLag } from "./model.ts";
 import { ProblemBadge, Problems } from "./problems.tsx";
 import { Rebalances } from "./rebalances.tsx";
 import { ResetDialog } from "./reset-dialog.tsx";
+import { useGroupTarget } from "./target.ts";
 import { isFarBehind, trendOf } from "./trend.ts";
 
 export function GroupPage({ group }: ViewProps<"group">) {
@@ -85,7 +86,7 @@ function AppNotice({ app }: { app: string }) {
 
 function Actions({ group }: { group: Group }) {
   const [dialog, setDialog] = useState<"reset" | "offsets" | "group" | null>(null);
-  const props = { group, onClose: () => setDialog(null) };
+  const props = { group, target: useGroupTarget(group), onClose: () => setDialog(null) };
   const hasNoPartitions = group.partitions.length === 0;
   return (
     <>

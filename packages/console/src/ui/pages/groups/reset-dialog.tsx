@@ -2,7 +2,7 @@ import { type CliFlags, cli } from "@sordini/base/commands";
 import type { ResetOffset } from "@sordini/client";
 import { effectOf, explainReset } from "@sordini/model/group-progress";
 import { useState } from "preact/hooks";
-import type { Input, Output } from "../../client/calls.ts";
+import type { Input } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
   Card,
@@ -23,8 +23,8 @@ import {
   selectionArgument,
 } from "../../text/offsets.ts";
 import { ActiveNotice } from "./active-notice.tsx";
-import type { Group } from "./model.ts";
 import { usePartitionChoice } from "./partition-choice.tsx";
+import type { GroupDialogProps } from "./target.ts";
 
 type Target = Input<"groups.previewReset">["to"];
 
@@ -58,7 +58,7 @@ const valueFields = {
   offset: { label: "Next offset to read", type: "number", min: 0 },
 } as const;
 
-export function ResetDialog({ group, onClose }: { group: Group; onClose: () => void }) {
+export function ResetDialog({ group, target, onClose }: GroupDialogProps) {
   const [{ kind, text }, setTarget] = useState({ kind: "earliest" as Kind, text: "" });
   const { fields, selections, isEverything } = usePartitionChoice(group, { chooseAll: true });
   const to = parseTarget(kind, text);
@@ -70,12 +70,19 @@ export function ResetDialog({ group, onClose }: { group: Group; onClose: () => v
   const preview = useQuery("groups.previewReset", input, { refreshMs: null });
   const plan = preview.error ? undefined : preview.data;
   const valueField = valueFields[kind];
+  const confirm = () => {
+    if (group.members.length > 0) return "The group must have no members.";
+    if (to === null) return kind === "time" ? "Enter a date and a time." : "Enter a whole number.";
+    if (selections === null) return "Choose a topic, and valid partitions.";
+    return plan ? { group: group.group, offsets: plan } : "This needs a preview first.";
+  };
   return (
     <ChangeDialog
       title="Reset offsets"
       action="Reset offsets"
       endpoint="groups.reset"
-      input={plan ? { group: group.group, offsets: plan.map(toConfirmed) } : null}
+      target={target}
+      input={confirm()}
       command={cli("group reset", [group.group], {
         ...targetFlags(to),
         topic: topics?.map(selectionArgument),
@@ -108,20 +115,24 @@ export function ResetDialog({ group, onClose }: { group: Group; onClose: () => v
       {fields}
       <ErrorNotice error={preview.error} />
       {input && !plan && !preview.error && <Waiting />}
-      {plan && (
-        <Card flush>
-          <Table
-            label="Preview"
-            rows={plan}
-            columns={columns}
-            rowKey={partitionName}
-            urlPrefix="preview-"
-            empty={null}
-            wrap={plan.length <= wrappedRowsMax}
-          />
-        </Card>
-      )}
+      {plan && <Preview plan={plan} />}
     </ChangeDialog>
+  );
+}
+
+function Preview({ plan }: { plan: readonly ResetOffset[] }) {
+  return (
+    <Card flush>
+      <Table
+        label="Preview"
+        rows={plan}
+        columns={columns}
+        rowKey={partitionName}
+        urlPrefix="preview-"
+        empty={null}
+        wrap={plan.length <= wrappedRowsMax}
+      />
+    </Card>
   );
 }
 
@@ -136,11 +147,6 @@ function targetFlags(to: Target | null): CliFlags {
   if (to === null) return { to: "POSITION" };
   if (typeof to === "object" && "shiftBy" in to) return { "shift-by": to.shiftBy };
   return { to: positionArgument(to) };
-}
-
-function toConfirmed(row: Output<"groups.previewReset">[number]) {
-  const { topic, topicId, partition, offset, previousOffset } = row;
-  return { topic, topicId, partition, offset, previousOffset };
 }
 
 function effectCell(row: ResetOffset): string {

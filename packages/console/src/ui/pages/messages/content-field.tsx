@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Encoding, Side } from "../../../api/messages/model.ts";
 import type { Content } from "../../../api/messages/worker/encode.ts";
 import { useQuery } from "../../client/hooks.ts";
-import { Button, FieldRow, SelectField, TextAreaField, TextField } from "../../components/index.ts";
+import { Button, FieldRow, SelectField, TextAreaField, NameField } from "../../components/index.ts";
 import { typeLabels } from "../schemas/labels.ts";
 import { optionsOf } from "./url-state.ts";
 
@@ -117,7 +117,7 @@ function SchemaChoice({ label, topic, content, onChange }: ContentFieldProps) {
   if (!chosen) options.unshift({ value, label: value === "" ? "Choose…" : `Schema ${value}` });
   return (
     <FieldRow>
-      <TextField label="Subjects that start with" value={prefix} onChange={setPrefix} mono />
+      <NameField label="Subjects that start with" value={prefix} onChange={setPrefix} mono />
       <SelectField
         label={`${label} schema`}
         value={value}

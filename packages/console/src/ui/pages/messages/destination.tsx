@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
-import { FieldRow, TextField } from "../../components/index.ts";
+import { FieldRow, NameField, TextField } from "../../components/index.ts";
 
 export interface DialogHandlers {
   readonly onDone: () => void;
@@ -25,7 +25,7 @@ export function useDestination(home: Home) {
     const partition = typed ?? (isHome ? String(home.partition ?? "") : "");
     const fields = (
       <FieldRow>
-        <TextField label="Topic" value={topic} onChange={setTopic} required mono />
+        <NameField label="Topic" value={topic} onChange={setTopic} required mono />
         <TextField
           label="Partition"
           type="number"

@@ -3,7 +3,14 @@ import { useState } from "preact/hooks";
 import type { Editable } from "../../../api/messages/worker/edit.ts";
 import type { Input } from "../../client/calls.ts";
 import { useDebounced, useQuery } from "../../client/hooks.ts";
-import { ChangeDialog, Dialog, ErrorNotice, Notice, QueryView } from "../../components/index.ts";
+import {
+  ChangeDialog,
+  Dialog,
+  ErrorNotice,
+  Notice,
+  QueryView,
+  useTarget,
+} from "../../components/index.ts";
 import { type Content, ContentField, TooLong } from "./content-field.tsx";
 import {
   describeAudience,
@@ -50,7 +57,10 @@ export function ProduceDialog(props: ProduceDialogProps) {
   const settled = useDebounced(current);
   const checked = JSON.parse(settled) as typeof request | null;
   const encoded = useQuery("messages.encode", checked, { refreshMs: null });
-  const isReady = settled === current && encoded.data !== undefined && confirmation.isAllowed;
+  const confirm = () => {
+    if (settled !== current || !encoded.data) return "The record has not passed its check yet.";
+    return confirmation.isAllowed ? { ...destination, ...request } : "Confirm the warning above.";
+  };
   const produce = cli("produce", [destination.topic], {
     input: "jsonl",
     partition: destination.partition,
@@ -63,7 +73,8 @@ export function ProduceDialog(props: ProduceDialogProps) {
       title={original ? editTitle : "Produce a record"}
       action="Produce"
       endpoint="messages.produce"
-      input={isReady ? { ...destination, ...request } : null}
+      target={useTarget([props.topic])}
+      input={confirm()}
       command={encoded.data ? withInput(encoded.data.jsonLine, produce) : produce}
       warning={
         form.value?.encoding === "none"

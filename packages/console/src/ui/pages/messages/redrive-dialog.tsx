@@ -7,7 +7,8 @@ import {
   CheckboxField,
   Notice,
   QueryView,
-  TextField,
+  NameField,
+  useTarget,
 } from "../../components/index.ts";
 import { formatCount } from "../../text/format.ts";
 import { useRecipients } from "./recipients.tsx";
@@ -30,20 +31,28 @@ export function RedriveDialog({ view }: { view: View }) {
   const unmatchedCount = plan.data?.unmatched ?? 0;
   const isUndecided = unmatchedCount > 0 && unmatched === undefined;
   // A plan fails at a letter that lacks its record, and only skipping gets past that.
-  const offersChoice = unmatchedCount > 0 || unmatched !== undefined || Boolean(plan.error);
+  const needsSkip = plan.error?.message.includes("--skip-unmatched") === true;
+  const offersChoice = unmatchedCount > 0 || unmatched !== undefined || needsSkip;
   const idleGroups = plan.data?.idleGroups ?? [];
   const allowedTopics = plan.data?.destinations.map((each) => each.topic) ?? [];
-  const hasWork = allowedTopics.length > 0 || unmatchedCount > 0;
-  const isReady = typed === settled && hasWork && !isUndecided && isConfirmed(idleGroups);
+  // The command needs a destination even if it sends nothing. No letter returns to its own topic.
+  const allow = allowedTopics.length > 0 ? allowedTopics : [plan.data ? topic : "TOPIC"];
+  const confirm = () => {
+    if (typed !== settled || plan.data === undefined) return "This needs a preview first.";
+    if (allowedTopics.length === 0 && unmatchedCount === 0) return "There is nothing to send.";
+    if (isUndecided || !isConfirmed(idleGroups)) return "Resolve the warning above.";
+    return { ...source, allowedTopics };
+  };
   return (
     <ChangeDialog
       title="Redrive all dead letters"
       action="Redrive all"
       endpoint="messages.redrive"
-      input={isReady ? { ...source, allowedTopics } : null}
+      target={useTarget([topic])}
+      input={confirm()}
       command={cli("topic redrive", [topic], {
         to,
-        allow: to === undefined && allowedTopics,
+        allow: to === undefined && allow,
         "all-groups": allGroups,
         "skip-unmatched": unmatched === "skip",
         yes: unmatched === "allGroups",
@@ -62,7 +71,7 @@ export function RedriveDialog({ view }: { view: View }) {
         headers that describe the failure. The SDK's consumers pass over a copy that is for another
         group. Other clients receive every copy.
       </p>
-      <TextField
+      <NameField
         label="Send to"
         placeholder="The topic in each record's headers"
         value={typed}

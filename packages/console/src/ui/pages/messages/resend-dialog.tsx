@@ -1,7 +1,7 @@
 import { cli, pipe, withInput } from "@sordini/base/commands";
 import type { Message } from "../../../api/messages/model.ts";
 import type { Input, Output } from "../../client/calls.ts";
-import { ChangeDialog, Notice } from "../../components/index.ts";
+import { ChangeDialog, Notice, useTarget } from "../../components/index.ts";
 import {
   describeAudience,
   describeStored,
@@ -34,6 +34,7 @@ export function ResendDialog(
   const needsAllGroups = isReturned && recipient === null && !allGroups;
   const isReady =
     confirmation.isAllowed && !isRefused && !needsAllGroups && isConfirmed(idleGroups);
+  const input = { ...destination, source, isDeadLetter: Boolean(letter), allGroups };
   const produce = cli("produce", [destination.topic], {
     input: "jsonl",
     "new-timestamp": !letter,
@@ -47,7 +48,8 @@ export function ResendDialog(
       title={letter ? "Resend the dead letter" : "Resend the record"}
       action="Resend"
       endpoint="messages.resend"
-      input={isReady ? { ...destination, source, isDeadLetter: Boolean(letter), allGroups } : null}
+      target={useTarget([(letter ?? source).topic])}
+      input={isReady ? input : "Resolve the warning above."}
       // No command sends a single copy to one group.
       command={recipient === null ? command : []}
       success={describeStored}

@@ -2,7 +2,7 @@ import { cli } from "@sordini/base/commands";
 import { ChevronsUp, RotateCw, Trash2 } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import type { Input } from "../../client/calls.ts";
-import { ChangeDialog } from "../../components/index.ts";
+import { ChangeDialog, useTarget } from "../../components/index.ts";
 import { outlookOf } from "./outlook.ts";
 
 export type JobAction = Input<"jobs.change">["action"];
@@ -37,6 +37,7 @@ export function JobDialog({
       title={`${label} the job`}
       action={`${label} job`}
       endpoint="jobs.change"
+      target={useTarget([queue.topic])}
       input={{ action, queue, id, handle }}
       command={cli(`queue ${action}`, [queue.topic, id], { group: queue.group })}
       warning={action === "remove" ? `${loss} This cannot be undone.` : undefined}

@@ -15,7 +15,7 @@ interface JobListProps {
   readonly queue: QueueName;
   readonly state: JobState;
   readonly workers: readonly QueueWorker[];
-  /** Buttons that act on all jobs in this state. */
+  /** Buttons that retry all jobs in this state. They need the permissions of a single retry. */
   readonly actions: ComponentChildren;
 }
 
@@ -38,7 +38,7 @@ export function JobList({ queue, state, workers, actions }: JobListProps) {
       {page && isLive.value && (
         <span class="muted small">{isPaused ? "Paused while you read" : "Live"}</span>
       )}
-      {!isReadOnly && actions}
+      {allowed.includes("retry") && actions}
     </>
   );
   return (

@@ -9,6 +9,8 @@ import {
   CheckboxField,
   ErrorNotice,
   Notice,
+  type TopicTarget,
+  useTarget,
 } from "../../components/index.ts";
 import { formatCount } from "../../text/format.ts";
 
@@ -18,32 +20,39 @@ type Plan = Output<"queues.previewPurge">;
 /** Purges the topics that the page shows. An open dialog keeps them, even if the queue changes. */
 export function PurgeButton({ group, topics }: { group: string; topics: readonly string[] }) {
   const [scope, setScope] = useState<Scope | null>(null);
+  const target = useTarget(scope?.topics ?? topics);
   const open = () => setScope({ group, topics: [...topics] });
   return (
     <>
       <Button icon={Eraser} disabled={topics.length === 0} onClick={open}>
         Purge
       </Button>
-      {scope && <PurgeDialog scope={scope} onClose={() => setScope(null)} />}
+      {scope && <PurgeDialog scope={scope} target={target} onClose={() => setScope(null)} />}
     </>
   );
 }
 
-function PurgeDialog({ scope, onClose }: { scope: Scope; onClose: () => void }) {
+function PurgeDialog(props: { scope: Scope; target: TopicTarget; onClose: () => void }) {
+  const { scope, target, onClose } = props;
   const { group, topics } = scope;
   const preview = useQuery("queues.previewPurge", scope, { refreshMs: 3000 });
   const plan = preview.error === null ? preview.data : undefined;
   // The consent is to a number, so it ends when more jobs fail.
   const [agreedDead, setAgreedDead] = useState<number | null>(0);
   const isAgreed = plan !== undefined && (plan.dead === 0 || plan.dead === agreedDead);
-  const canPurge = isAgreed && plan.workers === 0;
+  const confirm = () => {
+    if (plan === undefined) return "This needs a preview first.";
+    if (plan.workers > 0) return "The queue must have no workers.";
+    return isAgreed ? { ...scope, ...plan } : "Agree to the removal above.";
+  };
   const names = topics.map((topic) => `"${topic}"`).join(", ");
   return (
     <ChangeDialog
       title="Purge the queue"
       action="Purge queue"
       endpoint="queues.purge"
-      input={canPurge ? { ...scope, offsets: plan.offsets, dead: plan.dead } : null}
+      target={target}
+      input={confirm()}
       command={topics.map((topic) => cli("queue reset", [topic], { group, to: "latest" }))}
       warning={`The queue skips ${unfinishedJobs(plan)} of ${names}.`}
       confirmName={group}

@@ -2,7 +2,7 @@ import { cli } from "@sordini/base/commands";
 import type { QueueName } from "@sordini/client";
 import { Pause, Play, RotateCw } from "lucide-preact";
 import { useState } from "preact/hooks";
-import { Button, ChangeDialog } from "../../components/index.ts";
+import { Button, ChangeDialog, useTarget } from "../../components/index.ts";
 import { formatCount } from "../../text/format.ts";
 import { outlookOf } from "./outlook.ts";
 
@@ -18,6 +18,7 @@ const changes = {
 /** Pauses or resumes a queue. An open dialog keeps its verb, even if the queue changes. */
 export function PauseButton({ queue, isPaused }: { queue: QueueName; isPaused: boolean }) {
   const [verb, setVerb] = useState<keyof typeof changes | null>(null);
+  const target = useTarget([queue.topic]);
   const offered = isPaused ? "resume" : "pause";
   return (
     <>
@@ -29,6 +30,7 @@ export function PauseButton({ queue, isPaused }: { queue: QueueName; isPaused: b
           title={`${changes[verb].label} the queue`}
           action={`${changes[verb].label} queue`}
           endpoint="queues.setPaused"
+          target={target}
           input={{ queue, verb }}
           command={cli(`queue ${verb}`, [queue.topic], { group: queue.group })}
           success={({ wasPaused }) => {
@@ -50,6 +52,7 @@ export function PauseButton({ queue, isPaused }: { queue: QueueName; isPaused: b
 /** Retries all dead jobs of a queue. */
 export function RetryAllButton({ queue, hasJobs }: { queue: QueueName; hasJobs: boolean }) {
   const [isOpen, setOpen] = useState(false);
+  const target = useTarget([queue.topic]);
   return (
     <>
       {hasJobs && (
@@ -62,6 +65,7 @@ export function RetryAllButton({ queue, hasJobs }: { queue: QueueName; hasJobs: 
           title="Retry all dead jobs"
           action="Retry jobs"
           endpoint="queues.retryAll"
+          target={target}
           input={queue}
           command={cli("queue retry", [queue.topic], { group: queue.group, all: true })}
           success={({ count, delivery }) => {

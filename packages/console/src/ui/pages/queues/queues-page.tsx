@@ -9,7 +9,7 @@ import {
   Dialog,
   Page,
   QueryView,
-  TextField,
+  NameField,
   Warnings,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
@@ -58,8 +58,8 @@ function OpenTopic() {
           onClose={() => setOpen(false)}
         >
           <p>A queue is listed once a worker has joined it. You can see its jobs before that.</p>
-          <TextField label="Topic" value={topic} onChange={setTopic} required mono />
-          <TextField
+          <NameField label="Topic" value={topic} onChange={setTopic} required mono />
+          <NameField
             label="Group"
             placeholder={topic && group}
             value={typedGroup}

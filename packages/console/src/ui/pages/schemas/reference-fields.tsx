@@ -1,7 +1,7 @@
 import type { SchemaReference } from "@sordini/model/schemas";
 import { Plus, X } from "lucide-preact";
 import type { ComponentChildren } from "preact";
-import { Button, TextField, Toolbar } from "../../components/index.ts";
+import { Button, NameField, TextField, Toolbar } from "../../components/index.ts";
 
 export interface ReferenceFieldsProps {
   readonly references: readonly SchemaReference[];
@@ -23,7 +23,7 @@ export function ReferenceFields({ references, onChange, children }: ReferenceFie
           onChange={(name) => set({ name })}
           required
         />
-        <TextField
+        <NameField
           label="Defined by subject"
           value={reference.subject}
           onChange={(subject) => set({ subject })}

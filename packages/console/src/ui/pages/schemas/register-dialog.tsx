@@ -12,6 +12,7 @@ import {
   Notice,
   SegmentedField,
   TextAreaField,
+  NameField,
   TextField,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
@@ -59,14 +60,14 @@ export function RegisterDialog({ basedOn, onClose, ...props }: RegisterDialogPro
       title={props.subject === undefined ? "Register a schema" : "Register a version"}
       action="Register"
       endpoint="schemas.register"
-      input={isImport || check.data?.isCompatible ? input : null}
+      input={isImport || check.data?.isCompatible ? input : "The schema must pass the check first."}
       command={commandOf(input)}
       success={(result) => reportOf(subject, result)}
       onDone={({ version }) => navigate(link("subject", { subject, version }))}
       onClose={onClose}
     >
       {props.subject === undefined && (
-        <TextField
+        <NameField
           label="Subject"
           hint="The schemas of a topic belong to the subjects TOPIC-key and TOPIC-value."
           value={subject}

@@ -10,7 +10,7 @@ import {
   FieldRow,
   Notice,
   SelectField,
-  TextField,
+  NameField,
 } from "../../components/index.ts";
 import { setUrlParameters, urlParameter } from "../../routing/location.ts";
 import { clusterName, describeAcl, isCheckedType, ResourceTypeField } from "./resources.tsx";
@@ -37,13 +37,13 @@ export function AccessTest() {
     <Card title="Test access" description="Shows the broker's decision, and the rule behind it.">
       <form class="stack" aria-label="Test access" onSubmit={submit}>
         <FieldRow>
-          <TextField
+          <NameField
             label="Principal"
             placeholder="Yourself"
             value={fields.principal}
             onChange={(principal) => set({ principal })}
           />
-          <TextField
+          <NameField
             label="Host"
             placeholder="An IP address"
             value={fields.host}
@@ -54,7 +54,7 @@ export function AccessTest() {
             onChange={(resource) => set({ resource, operation: operationsByType[resource][0] })}
           />
           {fields.resource !== "cluster" && (
-            <TextField
+            <NameField
               label="Name"
               value={fields.name}
               onChange={(name) => set({ name })}

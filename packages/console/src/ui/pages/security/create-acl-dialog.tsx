@@ -6,7 +6,7 @@ import {
   FieldRow,
   SegmentedField,
   SelectField,
-  TextField,
+  NameField,
 } from "../../components/index.ts";
 import { formatCount } from "../../text/format.ts";
 import {
@@ -46,7 +46,7 @@ export function CreateAclDialog({ onClose }: { onClose: () => void }) {
       title="Create ACLs"
       action="Create"
       endpoint="security.createAcls"
-      input={acls && { acls }}
+      input={acls ? { acls } : "Enter a principal and valid names."}
       command={commandOf(form)}
       success={({ created, existing }) => {
         const existed = `${formatCount(existing, "ACL")} already existed.`;
@@ -56,14 +56,14 @@ export function CreateAclDialog({ onClose }: { onClose: () => void }) {
       onClose={onClose}
     >
       <FieldRow>
-        <TextField
+        <NameField
           label="Principal"
           hint="A user's name, or * for everyone."
           value={form.principal}
           onChange={(principal) => set({ principal })}
           required
         />
-        <TextField
+        <NameField
           label="Host"
           placeholder="Any"
           hint="An IP address, or a range such as 10.0.0.0/8."
@@ -122,7 +122,7 @@ function NameFields({ form, set }: FormProps) {
     <>
       <FieldRow>
         {types.map((type) => (
-          <TextField
+          <NameField
             key={type}
             label={resourceLabels[type]}
             placeholder={isOptional(form, type) ? "Only for transactions" : "A name, or * for all"}

@@ -1,6 +1,12 @@
 import type { QuotaDescription, QuotaEntity, QuotaLimits } from "@sordini/client";
 import { useState } from "preact/hooks";
-import { ChangeDialog, FieldRow, SelectField, TextField } from "../../components/index.ts";
+import {
+  ChangeDialog,
+  FieldRow,
+  SelectField,
+  NameField,
+  TextField,
+} from "../../components/index.ts";
 import {
   clientQuotas,
   commandsOf,
@@ -39,7 +45,7 @@ export function QuotaDialog({ quota, onClose }: QuotaDialogProps) {
       title={quota ? `Edit the quotas of ${describeEntity(entity)}` : "Set quotas"}
       action="Save"
       endpoint="security.alterQuotas"
-      input={changes.length > 0 ? input : null}
+      input={changes.length > 0 ? input : "Enter a new limit as a number."}
       command={commandsOf(input)}
       success={({ isChanged }) => {
         if (isChanged) return `Saved the quotas of ${describeEntity(entity)}.`;
@@ -87,7 +93,7 @@ function EntityFields(props: { entity: QuotaEntity; onChange: (entity: QuotaEnti
       />
       <FieldRow>
         {parts.map((part) => (
-          <TextField
+          <NameField
             key={part}
             label={entityParts[part].label}
             placeholder="Default"

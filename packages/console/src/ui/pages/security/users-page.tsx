@@ -13,6 +13,7 @@ import {
   EmptyState,
   QueryView,
   Table,
+  NameField,
   TextField,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
@@ -102,20 +103,24 @@ function PasswordDialog({ users, onClose, ...props }: PasswordDialogProps) {
   const [repeated, setRepeated] = useState("");
   const isNew = props.name === undefined;
   const isTaken = users?.some((user) => user.name === name) === true;
-  const isComplete = name !== "" && !isTaken && password !== "" && password === repeated;
+  const confirm = () => {
+    if (name === "" || isTaken) return "Enter a name that no user has.";
+    if (password === "" || password !== repeated) return "Enter the same password twice.";
+    return { name, password, isNew };
+  };
   const secret = { type: "password", autocomplete: "new-password", required: true } as const;
   return (
     <ChangeDialog
       title={isNew ? "Create a user" : `Change the password of "${name}"`}
       action={isNew ? "Create user" : "Change password"}
       endpoint="security.setUser"
-      input={isComplete ? { name, password, isNew } : null}
+      input={confirm()}
       command={cli("user set", [name || "NAME"])}
       success={isNew ? `Created user "${name}".` : `Changed the password of "${name}".`}
       onClose={onClose}
     >
       {isNew && (
-        <TextField
+        <NameField
           label="Name"
           hint={`In ACLs, the user is User:${name || "NAME"}.`}
           error={isTaken ? "This user already exists." : null}

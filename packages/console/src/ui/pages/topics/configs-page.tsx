@@ -18,10 +18,12 @@ import {
   Table,
   TextField,
   TextWithCode,
+  useTarget,
 } from "../../components/index.ts";
 import type { ViewProps } from "../../routing/links.ts";
 import { useUrlFlag } from "../../routing/location.ts";
 import { formatBytes, formatDuration, unknownValue } from "../../text/format.ts";
+import type { TopicDialogProps } from "./delete-records-dialog.tsx";
 import { TopicPage } from "./topic-page.tsx";
 
 interface Edit {
@@ -33,6 +35,7 @@ export function TopicConfigsPage({ topic }: ViewProps<"topicConfigs">) {
   const query = useQuery("topics.configs", { topic }, { refreshMs: 15_000 });
   const [onlyOverrides, setOnlyOverrides] = useUrlFlag("overrides");
   const [edit, setEdit] = useState<Edit | null>(null);
+  const props = { topic, target: useTarget([topic]), onClose: () => setEdit(null) };
   const toolbar = (
     <CheckboxField
       label="Only those set on this topic"
@@ -61,7 +64,7 @@ export function TopicConfigsPage({ topic }: ViewProps<"topicConfigs">) {
           )}
         </QueryView>
       </Card>
-      {edit && <ConfigDialog topic={topic} {...edit} onClose={() => setEdit(null)} />}
+      {edit && <ConfigDialog {...props} {...edit} />}
     </TopicPage>
   );
 }
@@ -115,8 +118,7 @@ function columnsOf(onEdit: (edit: Edit) => void): Column<ConfigEntry>[] {
 /** These configs can make the brokers delete records that they would have kept. */
 const retentionConfigs = ["retention.ms", "retention.bytes", "cleanup.policy"];
 
-function ConfigDialog(props: Edit & { topic: string; onClose: () => void }) {
-  const { topic, entry, isReset, onClose } = props;
+function ConfigDialog({ topic, target, entry, isReset, onClose }: Edit & TopicDialogProps) {
   const { key } = entry;
   const [text, setText] = useState(entry.value ?? "");
   const value = text.trim();
@@ -128,6 +130,7 @@ function ConfigDialog(props: Edit & { topic: string; onClose: () => void }) {
       title={`${isReset ? "Reset" : "Edit"} ${key}`}
       action={isReset ? "Reset to default" : "Save"}
       endpoint="topics.setConfig"
+      target={target}
       input={{ topic, key, value: isReset ? null : value }}
       command={cli(
         "topic alter",

@@ -2,7 +2,7 @@ import { cli } from "@sordini/base/commands";
 import { Plus, X } from "lucide-preact";
 import { useState } from "preact/hooks";
 import type { Input } from "../../client/calls.ts";
-import { Button, ChangeDialog, FieldRow, TextField } from "../../components/index.ts";
+import { Button, ChangeDialog, FieldRow, NameField, TextField } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
 
@@ -26,7 +26,7 @@ export function CreateTopicDialog({ onClose }: { onClose: () => void }) {
   const [replicas, setReplicas] = useState("");
   const [configs, setConfigs] = useState<Config[]>([]);
   const input: Input<"topics.create"> = {
-    name: name.trim(),
+    name,
     configs: configs.map(([key, value]) => [key.trim(), value.trim()]),
   };
   if (partitions !== "") input.partitions = Number(partitions);
@@ -36,7 +36,7 @@ export function CreateTopicDialog({ onClose }: { onClose: () => void }) {
       title="Create a topic"
       action="Create topic"
       endpoint="topics.create"
-      input={input.name === "" ? null : input}
+      input={input.name === "" ? "Enter a name." : input}
       command={cli("topic create", [input.name || "NAME"], {
         partitions: input.partitions,
         "replication-factor": input.replicationFactor,
@@ -46,7 +46,7 @@ export function CreateTopicDialog({ onClose }: { onClose: () => void }) {
       onDone={() => navigate(link("topicPartitions", { topic: input.name }))}
       onClose={onClose}
     >
-      <TextField
+      <NameField
         label="Name"
         value={name}
         onChange={setName}

@@ -8,6 +8,7 @@ import {
   FieldRow,
   SegmentedField,
   TextField,
+  type TopicTarget,
 } from "../../components/index.ts";
 import { formatCount } from "../../text/format.ts";
 import {
@@ -16,7 +17,6 @@ import {
   partitionsError,
   positionArgument,
 } from "../../text/offsets.ts";
-import { useFirstTopicId } from "./first-topic-id.ts";
 
 const kinds = [
   { value: "latest", label: "All" },
@@ -24,7 +24,13 @@ const kinds = [
   { value: "offset", label: "Before an offset" },
 ] as const;
 
-export function DeleteRecordsDialog({ topic, onClose }: { topic: string; onClose: () => void }) {
+export interface TopicDialogProps {
+  readonly topic: string;
+  readonly target: TopicTarget;
+  readonly onClose: () => void;
+}
+
+export function DeleteRecordsDialog({ topic, target, onClose }: TopicDialogProps) {
   const [kind, setKind] = useState<(typeof kinds)[number]["value"]>("latest");
   const [time, setTime] = useState("");
   const [offset, setOffset] = useState("");
@@ -36,15 +42,19 @@ export function DeleteRecordsDialog({ topic, onClose }: { topic: string; onClose
     before === null || !partitions || lacksPartition ? null : { topic, partitions, before };
   const preview = useQuery("topics.previewDeleteRecords", input);
   const planned = preview.error === null ? preview.data : undefined;
-  // The preview is refreshed, but the user has typed the name of the topic that existed before.
-  const { topicId, idError } = useFirstTopicId(topic);
-  const isReady = planned !== undefined && planned.offsetCount > 0 && topicId !== undefined;
+  const confirm = () => {
+    if (before === null) return `Enter a valid ${kind}.`;
+    if (input === null) return "Correct the partitions.";
+    if (planned === undefined) return "This needs a preview first.";
+    return planned.offsetCount > 0 ? planned.plan : "No record is selected.";
+  };
   return (
     <ChangeDialog
       title="Delete records"
       action="Delete records"
       endpoint="topics.deleteRecords"
-      input={isReady ? { ...planned.plan, topicId } : null}
+      target={target}
+      input={confirm()}
       command={cli("topic delete-records", [topic], {
         before: before === null ? "POSITION" : positionArgument(before),
         partition: partitions,
@@ -86,7 +96,7 @@ export function DeleteRecordsDialog({ topic, onClose }: { topic: string; onClose
           onChange={setPartitionsText}
         />
       </FieldRow>
-      <ErrorNotice error={preview.error ?? idError} />
+      <ErrorNotice error={preview.error} />
     </ChangeDialog>
   );
 }

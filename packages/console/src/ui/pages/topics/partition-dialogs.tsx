@@ -4,30 +4,28 @@ import { useQuery } from "../../client/hooks.ts";
 import { ChangeDialog, ErrorNotice, Notice, TextField } from "../../components/index.ts";
 import { formatCount } from "../../text/format.ts";
 import { parseInteger } from "../../text/offsets.ts";
-import { useFirstTopicId } from "./first-topic-id.ts";
+import type { TopicDialogProps } from "./delete-records-dialog.tsx";
 
-interface Props {
-  readonly topic: string;
+interface Props extends TopicDialogProps {
   /** The number that the dialog changes. */
   readonly current: number;
-  readonly onClose: () => void;
 }
 
-export function AddPartitionsDialog({ topic, current, onClose }: Props) {
+export function AddPartitionsDialog({ topic, target, current, onClose }: Props) {
   const [text, setText] = useState(String(current + 1));
   const count = parseInteger(text) ?? 0;
   // A refresh could add or remove the confirmation while the user is typing.
   const preview = useQuery("apps.previewAddPartitions", { topic }, { refreshMs: null });
   const { risks = [], warnings = [] } = preview.data ?? {};
-  const { topicId, idError } = useFirstTopicId(topic);
   const yes = risks.length + warnings.length > 0;
-  const isReady = count > current && preview.data !== undefined && topicId !== undefined;
+  const input = preview.data ? { topic, count, acceptsRisks: yes } : "This needs a preview first.";
   return (
     <ChangeDialog
       title="Add partitions"
       action="Add partitions"
       endpoint="topics.addPartitions"
-      input={isReady ? { topic, topicId, count, acceptsRisks: yes } : null}
+      target={target}
+      input={count > current ? input : `Enter a whole number above ${current}.`}
       command={cli("topic alter", [topic], { partitions: text || "COUNT", yes })}
       confirmName={yes ? topic : undefined}
       warning={
@@ -45,7 +43,7 @@ export function AddPartitionsDialog({ topic, current, onClose }: Props) {
         value={text}
         onChange={setText}
       />
-      <ErrorNotice error={preview.error ?? idError} />
+      <ErrorNotice error={preview.error} />
       {[...risks, ...warnings].map((sentence) => (
         <Notice key={sentence} tone="warning">
           {sentence}
@@ -55,7 +53,7 @@ export function AddPartitionsDialog({ topic, current, onClose }: Props) {
   );
 }
 
-export function ReplicationFactorDialog({ topic, current, onClose }: Props) {
+export function ReplicationFactorDialog({ topic, target, current, onClose }: Props) {
   const [text, setText] = useState(String(current));
   const replicationFactor = parseInteger(text) ?? 0;
   const isLower = replicationFactor > 0 && replicationFactor < current;
@@ -65,7 +63,8 @@ export function ReplicationFactorDialog({ topic, current, onClose }: Props) {
       title="Change the replication factor"
       action="Change replication factor"
       endpoint="topics.setReplicationFactor"
-      input={replicationFactor > 0 ? { topic, replicationFactor } : null}
+      target={target}
+      input={replicationFactor > 0 ? { topic, replicationFactor } : "Enter a whole number above 0."}
       command={cli("topic alter", [topic], { "replication-factor": text || "COUNT" })}
       warning={isLower ? loss : undefined}
       success={({ moves }) => {

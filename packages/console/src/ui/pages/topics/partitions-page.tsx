@@ -17,6 +17,7 @@ import {
   Table,
   Unknown,
   Warnings,
+  useTarget,
 } from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
 import { formatBytes, formatCount, formatDuration, formatNumber } from "../../text/format.ts";
@@ -115,7 +116,7 @@ function Partitions({ topic, partitions }: Props) {
 
 function Actions({ topic, partitions }: Props) {
   const [dialog, setDialog] = useState<"partitions" | "replicas" | null>(null);
-  const props = { topic, onClose: () => setDialog(null) };
+  const props = { topic, target: useTarget([topic]), onClose: () => setDialog(null) };
   return (
     <>
       <Button small icon={Plus} onClick={() => setDialog("partitions")}>

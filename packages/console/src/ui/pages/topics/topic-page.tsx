@@ -4,16 +4,22 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { useAppOfTopic } from "../../client/apps.ts";
 import { useQuery } from "../../client/hooks.ts";
-import { Button, ChangeDialog, ErrorNotice, Notice, TopicLayout } from "../../components/index.ts";
+import {
+  Button,
+  ChangeDialog,
+  ErrorNotice,
+  Notice,
+  TopicLayout,
+  useTarget,
+} from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
-import { DeleteRecordsDialog } from "./delete-records-dialog.tsx";
-import { useFirstTopicId } from "./first-topic-id.ts";
+import { DeleteRecordsDialog, type TopicDialogProps } from "./delete-records-dialog.tsx";
 
 /** Adds the actions that concern the whole topic to its layout. */
 export function TopicPage({ topic, children }: { topic: string; children: ComponentChildren }) {
   const [dialog, setDialog] = useState<"records" | "topic" | null>(null);
-  const onClose = () => setDialog(null);
+  const props = { topic, target: useTarget([topic]), onClose: () => setDialog(null) };
   const actions = useAppOfTopic(topic) === null && (
     <>
       <Button icon={Eraser} onClick={() => setDialog("records")}>
@@ -27,23 +33,24 @@ export function TopicPage({ topic, children }: { topic: string; children: Compon
   return (
     <TopicLayout topic={topic} actions={actions}>
       {children}
-      {dialog === "records" && <DeleteRecordsDialog topic={topic} onClose={onClose} />}
-      {dialog === "topic" && <DeleteTopicDialog topic={topic} onClose={onClose} />}
+      {dialog === "records" && <DeleteRecordsDialog {...props} />}
+      {dialog === "topic" && <DeleteTopicDialog {...props} />}
     </TopicLayout>
   );
 }
 
-function DeleteTopicDialog({ topic, onClose }: { topic: string; onClose: () => void }) {
+function DeleteTopicDialog({ topic, target, onClose }: TopicDialogProps) {
   const preview = useQuery("apps.previewDeleteTopic", { topic }, { refreshMs: null });
-  const { topicId, idError } = useFirstTopicId(topic);
   const risks = preview.data ?? [];
-  const isReady = preview.data !== undefined && topicId !== undefined;
   return (
     <ChangeDialog
       title="Delete the topic"
       action="Delete topic"
       endpoint="topics.delete"
-      input={isReady ? { topic, topicId, acceptsRisks: risks.length > 0 } : null}
+      target={target}
+      input={
+        preview.data ? { topic, acceptsRisks: risks.length > 0 } : "This needs a preview first."
+      }
       command={cli("topic delete", [topic], { yes: risks.length > 0 })}
       warning="This deletes the topic with all of its records, and cannot be undone."
       confirmName={topic}
@@ -51,7 +58,7 @@ function DeleteTopicDialog({ topic, onClose }: { topic: string; onClose: () => v
       onDone={() => navigate(link("topics"))}
       onClose={onClose}
     >
-      <ErrorNotice error={preview.error ?? idError} />
+      <ErrorNotice error={preview.error} />
       {risks.map((sentence) => (
         <Notice key={sentence} tone="warning">
           {sentence}
