@@ -46,6 +46,8 @@ brokers. To use it with another address, name it with \`--profile\`.
 With \`--command-config\`, these keys of Kafka's clients apply: \`bootstrap.servers\`,
 \`security.protocol\`, \`ssl.truststore.*\`, \`ssl.keystore.*\`, \`ssl.key.password\`,
 \`ssl.endpoint.identification.algorithm\`, \`sasl.mechanism\` and \`sasl.jaas.config\`.
+If neither the file, \`--bootstrap\` nor \`SORDINI_BOOTSTRAP\` names brokers, the selected profile
+applies, and the file overrides its settings.
 `;
 
 const habitsIntro = `## Spellings from other tools

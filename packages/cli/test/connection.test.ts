@@ -200,6 +200,25 @@ describe("profiles", () => {
     expect(await connectionOf("--profile prod -b c:1")).toEqual({ ...prod, bootstrap: "c:1" });
   });
 
+  test("apply below a --command-config that names no brokers", async () => {
+    await sordini("profile use prod");
+    const option = "--command-config ~/client";
+    writeFileSync(join(home, "client"), "request.timeout.ms=5000");
+    expect(await connectionOf(option)).toEqual(prod);
+    expect(await connectionOf(`${option} -b c:1`)).toEqual({ bootstrap: "c:1" });
+    expect(await connectionOf(option, { SORDINI_BOOTSTRAP: "c:1" })).toEqual({ bootstrap: "c:1" });
+    const login = [
+      "security.protocol=SASL_SSL",
+      "sasl.mechanism=PLAIN",
+      'sasl.jaas.config=x.PlainLoginModule required username="bob" password="other";',
+    ];
+    writeFileSync(join(home, "client"), login.join("\n"));
+    expect(await connectionOf(option)).toMatchObject({
+      ...prod,
+      sasl: { mechanism: "plain", username: "bob", password: "other" },
+    });
+  });
+
   test("never send their password as another user's, or as a token", async () => {
     expect(await connectionOf("--profile prod --sasl-user bob")).toBeUndefined();
     expect(await connectionOf("--profile prod --sasl-mechanism oauthbearer")).toBeUndefined();

@@ -172,8 +172,7 @@ test("S57: a reader's queue delays retention only while the topic's owner allows
   await runOneJob("bank.rates", "shop.prices");
   expect(warn).toHaveBeenCalledOnce();
 
-  const [, end = ""] = /To end a delay: sordini (.*)/.exec(await describe()) ?? [];
-  await bank.run(end.replace("GROUP", "shop.prices"));
+  await bank.run(allow.replace("=bank.rates", "=reader:bank.rates"));
   await expect.poll(describe).not.toContain("shop.prices");
   expect(await shop.run("config describe --group shop.prices")).toContain(" reader:bank.rates ");
 });

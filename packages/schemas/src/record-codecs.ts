@@ -1,4 +1,5 @@
 // Finds the schemas that records name, for the programs that show or copy records of any topic.
+import { escapeJsonControls } from "@sordini/base/json-controls";
 import { BoundedMap } from "@sordini/base";
 import { originalTopicIn } from "@sordini/model";
 import type { FoundSchema, Schema } from "@sordini/model/schemas";
@@ -211,7 +212,7 @@ export function frameOf(record: Omit<EncodedRecord, "topic">, side: Side): Frame
 export function jsonLineOf(record: object, key?: Decoded, value?: Decoded): string {
   const added = decodedFields("key", key) + decodedFields("value", value);
   const stored = JSON.stringify(record);
-  return added === "" ? `${stored}\n` : `${stored.slice(0, -1)}${added}}\n`;
+  return `${escapeJsonControls(added === "" ? stored : `${stored.slice(0, -1)}${added}}`)}\n`;
 }
 
 /** The JSON text is inserted as it is, because parsing it would round 64-bit integers. */

@@ -1,3 +1,4 @@
+import { escapeJsonControls } from "@sordini/base/json-controls";
 import type { LocalConsole, LocalConsoleOptions } from "@sordini/http/local-console";
 import type { Command } from "commander";
 import { wholeNumber } from "../arguments/parsers.ts";
@@ -67,6 +68,6 @@ async function listen(options: LocalConsoleOptions): Promise<LocalConsole> {
 function errorLog({ stderr }: Context): LocalConsoleOptions["log"] {
   return {
     error: (message, fields = {}) =>
-      stderr.write(`sordini: ${message} ${JSON.stringify(fields)}\n`),
+      stderr.write(`sordini: ${message} ${escapeJsonControls(JSON.stringify(fields))}\n`),
   };
 }

@@ -1,3 +1,4 @@
+import { escapeJsonControls } from "@sordini/base/json-controls";
 import { type Command, Option } from "commander";
 import type { LogSink } from "@sordini/base";
 import type { ExaminedDirectory, RecoveryMoves, RecoveryPlan } from "@sordini/server";
@@ -94,7 +95,7 @@ export function quorumRecover(context: Context): Command {
 function warningsTo({ stderr }: Context): LogSink {
   const ignore = (): void => undefined;
   const print: LogSink["warn"] = (message, fields = {}) =>
-    void stderr.write(`warning: ${message} ${JSON.stringify(fields)}\n`);
+    void stderr.write(`warning: ${message} ${escapeJsonControls(JSON.stringify(fields))}\n`);
   return { debug: ignore, info: ignore, warn: print, error: print };
 }
 

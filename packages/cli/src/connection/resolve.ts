@@ -22,15 +22,27 @@ interface Options extends ConnectionOptions {
 
 /**
  * Decides how a command connects. The command line overrides the environment, which overrides a
- * profile or `--command-config`. Prompts for the password of a user who has none.
+ * profile or `--command-config`. Such a file replaces the selected profile only if the brokers are
+ * named, and otherwise overrides its settings. Prompts for the password of a user who has none.
  */
 export async function resolveConnection(context: Context, command: Command): Promise<Connection> {
   const { commandConfig, ...options } = command.optsWithGlobals<Options>();
-  const base: Profile =
+  let base: Profile =
     commandConfig === undefined ? chooseProfile(context, command) : { commandConfig };
   const given = settingsOf(options, context);
   const addressed = given.bootstrap === undefined ? base : { ...base, bootstrap: given.bootstrap };
-  const settings = withOverrides(await loadProfile(addressed, context), given);
+  let stored = await loadProfile(addressed, context);
+  if (
+    commandConfig !== undefined &&
+    (stored.bootstrap ?? bootstrapFromEnvironment(context, command)) === undefined
+  ) {
+    const profile = chooseProfile(context, command);
+    const merged = withOverrides(await loadProfile(profile, context), stored);
+    const hasRegistry = stored.registry === null || stored.registry?.registryUrl !== undefined;
+    if (!hasRegistry) base = { ...profile, commandConfig };
+    stored = { ...merged, registry: hasRegistry ? stored.registry : merged.registry };
+  }
+  const settings = withOverrides(stored, given);
   requireNamedTls("--bootstrap", options.bootstrap, settings);
   const secret = given.secret ?? secretFromEnvironment(context, settings) ?? settings.secret;
   // As with the brokers, a profile that the command line names overrides the environment's URL.

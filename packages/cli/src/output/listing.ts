@@ -1,3 +1,4 @@
+import { escapeJsonControls } from "@sordini/base/json-controls";
 import { Option } from "commander";
 import type { Context } from "../context.ts";
 import { oneLine } from "../errors.ts";
@@ -52,7 +53,7 @@ export async function printListing<T>(
     const top = heading === undefined ? "" : `${heading}\n\n`;
     await write(stdout, top + formatTable(columns, items, stdout));
   } else {
-    await write(stdout, format === "json" ? jsonArray(items) : jsonLines(items));
+    await write(stdout, format === "json" ? jsonOf(items, 2) : items.map((each) => jsonOf(each)).join(""));
   }
 }
 
@@ -63,14 +64,9 @@ export async function printObject(
   { object, text }: { readonly object: unknown; readonly text: () => string },
 ): Promise<void> {
   if (format === "table") await write(stdout, text());
-  else if (format === "json") await write(stdout, `${JSON.stringify(object, null, 2)}\n`);
-  else await write(stdout, `${JSON.stringify(object)}\n`);
+  else await write(stdout, jsonOf(object, format === "json" ? 2 : 0));
 }
 
-function jsonArray(items: readonly unknown[]): string {
-  return `${JSON.stringify(items, null, 2)}\n`;
-}
-
-function jsonLines(items: readonly unknown[]): string {
-  return items.map((item) => `${JSON.stringify(item)}\n`).join("");
+function jsonOf(value: unknown, indent = 0): string {
+  return `${escapeJsonControls(JSON.stringify(value, null, indent))}\n`;
 }

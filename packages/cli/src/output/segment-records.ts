@@ -1,5 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import type { Writable } from "node:stream";
+import { escapeJsonControls } from "@sordini/base/json-controls";
 import { MalformedError, recordBatchBytesMax } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import { NodeFiles } from "@sordini/node-ports/files";
@@ -54,7 +55,7 @@ function jsonLineOf(record: RecordView): string {
       .readHeaders()
       .map(({ key, value }) => ({ name: key, ...fieldOf("value", value) })),
   };
-  return `${JSON.stringify(fields)}\n`;
+  return `${escapeJsonControls(JSON.stringify(fields))}\n`;
 }
 
 function fieldOf(name: "key" | "value", bytes: Uint8Array | null): object {

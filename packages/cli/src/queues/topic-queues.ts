@@ -2,12 +2,7 @@
 
 import { cli } from "@sordini/base/commands";
 import { type Admin, SordiniError } from "@sordini/client";
-import {
-  defaultQueueGroup,
-  formatQueueTopic,
-  queueTopicsKey,
-  type TopicQueues,
-} from "@sordini/model";
+import { defaultQueueGroup, type TopicQueues } from "@sordini/model";
 import type { Terminal } from "../context.ts";
 import { DeadlineError, withDeadline } from "../waiting/deadline.ts";
 import { counted, inTime } from "../output/amounts.ts";
@@ -52,21 +47,16 @@ export async function readTopicQueues(
   return { byTopic, warnings: [...warnings] };
 }
 
-/** Returns a table for each kind of effect that the topic has, with the command that ends it. */
+/** Returns a table for each kind of effect that the topic has. */
 export function formatTopicQueues(topic: string, queues: TopicQueues, stdout: Terminal): string[] {
   const { retainingGroups, retentionDelayMs, repeatingJobs, repeatingCount } = queues;
   const sections: string[] = [];
   if (retainingGroups.length > 0) {
     const columns: readonly Column<string>[] = [
       { title: "QUEUE GROUP", value: (group) => group },
-      { title: "UNFINISHED JOBS DELAY RETENTION BY", value: () => inTime(retentionDelayMs) },
+      { title: "KEEPS UNFINISHED JOBS", value: () => `up to ${inTime(retentionDelayMs)} longer` },
     ];
-    const item = formatQueueTopic({ topic, delaysRetention: false });
-    const command = cli("config set", [
-      { group: "GROUP", append: true },
-      `${queueTopicsKey}=${item}`,
-    ]);
-    sections.push(`${formatTable(columns, retainingGroups, stdout)}To end a delay: ${command}\n`);
+    sections.push(formatTable(columns, retainingGroups, stdout));
   }
   if (repeatingCount > 0) {
     const omitted = repeatingCount - repeatingJobs.length;
