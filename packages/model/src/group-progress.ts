@@ -6,6 +6,12 @@ import { counted } from "@sordini/base/counted";
 /** For how long a record must have waited without progress before its partition is stalled. */
 export const stalledFromMs = 60_000;
 
+/**
+ * A group without a consumer is reported for this long after its last commit. Offsets cannot tell a
+ * crash from the end of a batch job, so the limit lets a nightly job be quiet by the morning.
+ */
+export const idleFromMs = 6 * 60 * 60_000;
+
 /** The most urgent kind comes first. */
 const kinds = [
   "stalled",
@@ -13,6 +19,7 @@ const kinds = [
   "waitingKeys",
   "beyondEnd",
   "deleted",
+  "noConsumer",
   "uncommitted",
 ] as const;
 
@@ -22,10 +29,11 @@ export interface GroupProblem {
   readonly partition: number;
   /**
    * - "stalled": a member has had a record to handle for a minute, and has made no progress.
-   * - "neverCommitted": a member reads the topic, in which the group has no committed offset.
+   * - "neverCommitted": a member reads the partition, which has records but no committed offset.
    * - "waitingKeys": with `orderBy: "key"`, some keys wait while the others continue.
    * - "beyondEnd": the committed offset is beyond the end, for example after a restore.
    * - "deleted": records were deleted before the group had committed them.
+   * - "noConsumer": like "stalled", but without a member, for six hours after the last commit.
    * - "uncommitted": any other partition of the group's topics with records but no commit.
    */
   readonly kind: (typeof kinds)[number];
@@ -70,24 +78,13 @@ export function findProblems(
   readings: readonly LagReading[] = [],
 ): GroupProblem[] {
   const isStill = hasStoodStill(readings);
-  const neverCommitted = new Set(findNeverCommitted(partitions));
   return partitions
     .flatMap((each) => [
-      ...unfinishedIn(each, kindOf(each, { hasNeverCommitted: neverCommitted.has(each), isStill })),
+      ...unfinishedIn(each, kindOf(each, isStill)),
       ...deletedIn(each),
       ...beyondEndIn(each),
     ])
     .sort(compareProblems);
-}
-
-/** Returns the assigned partitions of the topics in which the group has no committed offset. */
-export function findNeverCommitted<
-  Partition extends Pick<PartitionProgress, "topic" | "offset" | "isAssigned">,
->(partitions: readonly Partition[]): Partition[] {
-  const committedTopics = new Set(
-    partitions.filter(({ offset }) => offset !== null).map(({ topic }) => topic),
-  );
-  return partitions.filter(({ topic, isAssigned }) => isAssigned && !committedTopics.has(topic));
 }
 
 type Remainder = Pick<PartitionProgress, "lag" | "hasNoRecords">;
@@ -120,26 +117,26 @@ export function needsReadings(partitions: readonly PartitionProgress[]): boolean
   return partitions.some((each) => hasOldRecord(each) && !isOld(each.commitAgeMs));
 }
 
-function hasOldRecord({ offset, isAssigned, lagMs }: PartitionProgress): boolean {
-  return offset !== null && isAssigned && isOld(lagMs);
+function hasOldRecord({ offset, lagMs }: PartitionProgress): boolean {
+  return offset !== null && isOld(lagMs);
 }
 
 function isOld(ageMs: number | null): boolean {
   return ageMs !== null && ageMs >= stalledFromMs;
 }
 
-function kindOf(
-  progress: PartitionProgress,
-  { hasNeverCommitted, isStill }: { hasNeverCommitted: boolean; isStill: boolean },
-) {
-  const { offset, lag, commitAgeMs, waitingKeys = 0 } = progress;
+function kindOf(progress: PartitionProgress, isStill: boolean) {
+  const { offset, isAssigned, lag, commitAgeMs, waitingKeys = 0 } = progress;
   if (offset === null) {
     if (isCaughtUp(progress)) return null;
-    return hasNeverCommitted && lag !== null ? "neverCommitted" : "uncommitted";
+    return isAssigned && lag !== null ? "neverCommitted" : "uncommitted";
   }
   // While keys wait, the others make progress without changing the lag.
   const isStopped = isOld(commitAgeMs) || (isStill && waitingKeys === 0);
-  if (hasOldRecord(progress) && isStopped) return "stalled";
+  if (hasOldRecord(progress) && isStopped) {
+    if (isAssigned) return "stalled";
+    if ((commitAgeMs ?? 0) < idleFromMs) return "noConsumer";
+  }
   return waitingKeys > 0 ? "waitingKeys" : null;
 }
 
@@ -203,6 +200,7 @@ const labels: Readonly<Record<GroupProblem["kind"], string>> = {
   waitingKeys: "Keys waiting",
   beyondEnd: "Beyond end",
   deleted: "Records lost",
+  noConsumer: "No consumer",
   uncommitted: "No commit",
 };
 
@@ -234,10 +232,13 @@ export function explainProblem(problem: GroupProblem): string {
     );
   }
   const records = count === null ? "an unknown number of records" : upTo(count);
+  const next = problem.recordOffset ?? offset;
   const sentences = [
-    kind === "stalled" && `${name} is stalled at offset ${problem.recordOffset ?? offset}.`,
+    kind === "stalled" && `${name} is stalled at offset ${next}.`,
+    kind === "noConsumer" &&
+      `${name} has ${records} from offset ${next}, and no member reads it.`,
     kind === "neverCommitted" &&
-      `${name} has ${records}, but the group has never committed an offset in this topic.`,
+      `${name} has ${records}, but the group has never committed an offset in this partition.`,
     kind === "neverCommitted" &&
       transaction === undefined &&
       "Its consumer may hang on its first record, or may have started at the end.",

@@ -27,7 +27,10 @@ const keys = { waitingKeys: 2, frontier: 9 };
 test.each<[Partial<PartitionProgress>, string[]]>([
   [{}, []],
   [old, ["stalled!"]],
-  [{ ...old, isAssigned: false }, []],
+  [{ ...old, isAssigned: false }, ["noConsumer!"]],
+  [{ ...old, isAssigned: false, commitAgeMs: 100 }, []],
+  [{ ...old, isAssigned: false, lagMs: 100 }, []],
+  [{ ...old, isAssigned: false, commitAgeMs: 6 * 3_600_000 }, []],
   [{ ...old, lagMs: 0 }, []],
   [{ ...old, commitAgeMs: 0 }, []],
   [{ lagMs: null, commitAgeMs: null }, []],
@@ -52,9 +55,9 @@ test.each<[Partial<PartitionProgress>, string[]]>([
   expect(problems.map((each) => each.kind + (needsAttention(each) ? "!" : ""))).toEqual(expected);
 });
 
-test("a partition without a commit is no alarm if the group commits in the topic", () => {
+test("a member may hang on the first record of one partition, and commit in the others", () => {
   const problems = findProblems([healthy, { ...healthy, ...noCommit, partition: 1 }]);
-  expect(problems).toMatchObject([{ kind: "uncommitted", partition: 1, offset: 0, count: 10 }]);
+  expect(problems).toMatchObject([{ kind: "neverCommitted", partition: 1, offset: 0, count: 10 }]);
 });
 
 test("commits that leave the lag unchanged for a minute are no progress", () => {
@@ -65,6 +68,9 @@ test("commits that leave the lag unchanged for a minute are no progress", () => 
   };
   expect([needsReadings(partitions), needsReadings([healthy])]).toEqual([true, false]);
   expect(kindsAfter(3, 3, 3)).toEqual(["stalled"]);
+  const readings = [0, 60_000].map((timeMs) => ({ timeMs, lag: 3 }));
+  const left = [{ ...healthy, lagMs: 90_000, isAssigned: false }];
+  expect(findProblems(left, readings)).toMatchObject([{ kind: "noConsumer" }]);
   expect(kindsAfter(4, 3, 3)).toEqual([]);
   expect(kindsAfter(3, null, 3)).toEqual([]);
 });

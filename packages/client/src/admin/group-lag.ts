@@ -49,7 +49,9 @@ function toGroupLag({ description, positions }: Progress, examination: Examinati
     const { isAssigned: _, ...fields } = position;
     const { endOffset, lag, lagMs, hasNoRecords, error } = examination.backlogOf(position);
     // Without a commit, only the consumer knows where it has started.
-    if (position.offset === null) return { ...fields, endOffset, lag: null, lagMs: null, error };
+    if (position.offset === null) {
+      return { ...fields, endOffset, lag: null, lagMs: lag === 0 ? null : lagMs, error };
+    }
     return { ...fields, endOffset, lag, lagMs, ...(hasNoRecords && { hasNoRecords }), error };
   });
   return { ...description, partitions, problems: examination.problems };

@@ -1,5 +1,4 @@
 import {
-  findNeverCommitted,
   findProblems,
   type GroupProblem,
   type LagReading,
@@ -76,11 +75,9 @@ export async function examineGroups(
   if (metadata.isOld) await metadata.tryRefresh();
   await metadata.include(groups.flatMap(({ positions }) => positions));
   const completed = groups.map(({ positions }) => withOtherPartitions(context, positions));
-  // Of the partitions without a commit, only these may have a first record that blocks the group.
-  const neverCommitted = new Set(completed.flatMap(findNeverCommitted));
-  const toQuery = (position: GroupPosition) => {
-    const { topic, partition, offset } = position;
-    return { topic, partition, offset: neverCommitted.has(position) ? 0 : offset };
+  // Without a commit, the first record may block a member, so its age is needed.
+  const toQuery = ({ topic, partition, offset, isAssigned }: GroupPosition) => {
+    return { topic, partition, offset: offset ?? (isAssigned ? 0 : null) };
   };
   const measured = await measureBacklogs(context, completed.flat().map(toQuery));
   const backlogOf = (position: GroupPosition) => measured(toQuery(position));

@@ -1,5 +1,5 @@
 import type { GroupPositions, TimedCommit } from "@sordini/model/calls";
-import { hasOnlyMarkers } from "@sordini/model/group-progress";
+import { type GroupProblem, hasOnlyMarkers, isLagPartial } from "@sordini/model/group-progress";
 import { errorOfFailure } from "../cluster/calls.ts";
 import { inChunks } from "../cluster/chunks.ts";
 import { isRetriableError } from "../cluster/coordinators.ts";
@@ -68,7 +68,8 @@ export async function summarizeGroups(
     return {
       ...listing,
       members: warnings.valueOrNull(members, "The members of some groups are unknown"),
-      ...totalLag(backlogs),
+      lag: totalLag(backlogs).lag,
+      lagMs: timeLagOf(backlogs, problems),
       ...(hasOnlyMarkers(backlogs) && { hasNoRecords: true }),
       commitAgeMs: commitAgeMs === Infinity ? null : commitAgeMs,
       problems: problems.filter(({ kind }, at) => kind !== problems[at - 1]?.kind),
@@ -76,6 +77,16 @@ export async function summarizeGroups(
     };
   });
   return { groups: summaries, complete: listError === null, warnings: warnings.sentences };
+}
+
+/** Includes the first records on which members may hang. A partial result is never 0. */
+function timeLagOf(backlogs: readonly Backlog[], problems: readonly GroupProblem[]): number | null {
+  const agesMs = [
+    ...backlogs.map(({ lagMs }) => lagMs),
+    ...problems.filter(({ kind }) => kind === "neverCommitted").map(({ ageMs }) => ageMs),
+  ];
+  const oldestMs = agesMs.length === 0 ? null : maxOf(agesMs);
+  return oldestMs === 0 && isLagPartial(problems) ? null : oldestMs;
 }
 
 /** The survey knows only the topics of the assignments, so all their partitions count. */

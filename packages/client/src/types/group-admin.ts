@@ -90,7 +90,8 @@ export interface GroupPartitionLag extends TopicPartition {
   readonly lag: number | null;
   /**
    * The age of the oldest record that is left to read, by its timestamp. It is 0 if only
-   * transaction markers or aborted records are left, and null if it is unknown.
+   * transaction markers or aborted records are left, and null if it is unknown. Without a commit,
+   * it is the age of the first record of a partition that a member reads.
    */
   readonly lagMs: number | null;
   /** @internal True if there is a lag, but only of transaction markers or aborted records. */

@@ -52,8 +52,8 @@ async function examine(fields: Partial<GroupPosition>, ageMs: number | null, lat
   return { ...examination, read };
 }
 
-test("the partitions that a group leaves out are counted without reading their logs", async () => {
-  expect(await examine({}, 5)).toMatchObject({
+test("the partitions that no member reads are counted without reading their logs", async () => {
+  expect(await examine({ isAssigned: false }, 5)).toMatchObject({
     read: [0],
     problems: [1, 2].map((partition) => {
       return { kind: "uncommitted", partition, offset: 2, count: 8, ageMs: null };
