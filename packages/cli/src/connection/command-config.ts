@@ -69,7 +69,9 @@ async function securitySettingsOf(properties: ClientProperties): Promise<Setting
 
 async function tlsOf(properties: ClientProperties): Promise<TlsOptions> {
   const verifyHostname = properties.optional("ssl.endpoint.identification.algorithm") !== "";
-  return { ...(await readKeyMaterial(properties)), verifyHostname };
+  // A store that the file does not name must not replace that of a profile.
+  const named = Object.entries(await readKeyMaterial(properties)).filter(([, value]) => value);
+  return { ...Object.fromEntries(named), verifyHostname };
 }
 
 function loginOf(properties: ClientProperties): Settings {

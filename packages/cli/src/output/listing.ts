@@ -53,7 +53,10 @@ export async function printListing<T>(
     const top = heading === undefined ? "" : `${heading}\n\n`;
     await write(stdout, top + formatTable(columns, items, stdout));
   } else {
-    await write(stdout, format === "json" ? jsonOf(items, 2) : items.map((each) => jsonOf(each)).join(""));
+    await write(
+      stdout,
+      format === "json" ? jsonOf(items, 2) : items.map((each) => jsonOf(each)).join(""),
+    );
   }
 }
 
