@@ -235,8 +235,7 @@ export function explainProblem(problem: GroupProblem): string {
   const next = problem.recordOffset ?? offset;
   const sentences = [
     kind === "stalled" && `${name} is stalled at offset ${next}.`,
-    kind === "noConsumer" &&
-      `${name} has ${records} from offset ${next}, and no member reads it.`,
+    kind === "noConsumer" && `${name} has ${records} from offset ${next}, and no member reads it.`,
     kind === "neverCommitted" &&
       `${name} has ${records}, but the group has never committed an offset in this partition.`,
     kind === "neverCommitted" &&

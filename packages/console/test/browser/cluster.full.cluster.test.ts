@@ -64,6 +64,7 @@ describeConsole("the cluster pages", { brokers: 3, secure: true }, (fixture) => 
     await review(page, "drain-plan");
     await submit(page, "Start drain", "sordini broker drain 3");
     await page.getByText(/[1-9] moves? running and \d+ planned.* left/).waitFor();
+    await page.getByRole("progressbar", { name: "Progress" }).waitFor();
     await row(page, /Throttled|Queued/).waitFor();
     await review(page, "moves");
 

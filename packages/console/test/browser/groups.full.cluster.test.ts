@@ -87,7 +87,7 @@ describeConsole("groups that are stuck", {}, (fixture) => {
     const entry = page.getByRole("listitem").filter({ hasText: "support" });
     await entry.getByText("may hang on its first record").waitFor();
     const cards = await page.getByRole("heading", { level: 2 }).allInnerTexts();
-    expect(cards[1]).toBe("Groups that need attention");
+    expect(cards[1]).toBe("Needs attention");
     await screenshot(page, "overview-stuck");
     await expectAccessible(page);
     await page.setViewportSize(phone);
@@ -95,13 +95,39 @@ describeConsole("groups that are stuck", {}, (fixture) => {
     await expect.poll(() => page.getByRole("dialog").textContent()).toContain("record 0");
 
     await page.goBack();
-    const first = page
-      .getByRole("list", { name: "Groups that need" })
-      .getByRole("listitem")
-      .first();
+    const first = page.getByRole("list", { name: "Needs attention" }).getByRole("listitem").first();
     await first.getByText("hooks-0 is stalled at offset 2.").waitFor();
     await first.getByRole("link", { name: "Show record" }).click();
     await expect.poll(() => page.getByRole("dialog").textContent()).toContain("after the marker");
+  });
+
+  test("a consumer that has crashed is listed, and the cluster stays healthy", async () => {
+    await createTopic(fixture, "scans", [10_001]);
+    const consumer = await startHanging(fixture, { group: "scanner", topic: "scans" });
+    const held = { frontier: 1, waitingKeys: 0, idleMs: hourMs, state: "" };
+    const metadata = encodeCommitNote({ offset: 1, epochs: [], held });
+    await consumer.commitOffsets([{ topic: "scans", partition: 0, offset: "1", metadata }]);
+    const page = await fixture.open("/ui/");
+    const entry = page.getByRole("listitem").filter({ hasText: "scanner" });
+    await entry.getByText("scans-0 is stalled at offset 1.").waitFor();
+    await consumer.leave();
+    await page.reload();
+    await entry.getByText("up to 10,000 records from offset 1, and no member reads it").waitFor();
+    await page.getByRole("heading", { name: "The cluster is healthy" }).waitFor();
+    await screenshot(page, "overview-crashed");
+  });
+
+  test("a consumer that hangs on one partition's first record shows its time lag", async () => {
+    await createTopic(fixture, "parcels", [0, 1]);
+    await commit(fixture, "courier", { topic: "parcels", offset: 0 });
+    await startHanging(fixture, { group: "courier", topic: "parcels" });
+    const page = await fixture.open("/ui/");
+    await page.getByRole("row", { name: /courier .* 0\+ 1 h/ }).waitFor();
+    await page.getByRole("link", { name: "courier" }).first().click();
+    await page
+      .getByText(/^1 h.* behind$/)
+      .first()
+      .waitFor();
   });
 
   test("the cause is an open transaction, and then the record after a marker", async () => {
@@ -252,12 +278,13 @@ async function startHanging(
     maxWaitTimeInMs: 100,
   });
   const { promise: ended, resolve: end } = Promise.withResolvers<void>();
-  onTestFinished(async () => {
+  const leave = async () => {
     end();
     await consumer.disconnect();
-  });
+  };
+  onTestFinished(leave);
   await consumer.connect();
   await consumer.subscribe({ topic, fromBeginning: true });
   await consumer.run({ autoCommit: false, eachMessage: () => ended });
-  return consumer;
+  return { commitOffsets: consumer.commitOffsets.bind(consumer), leave };
 }

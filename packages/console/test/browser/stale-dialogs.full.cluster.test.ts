@@ -65,10 +65,10 @@ describeConsole("a dialog that is out of date", {}, (fixture) => {
 
   test("the overview names the groups that it could not check", async () => {
     const page = await fixture.open(link("topics"));
-    await page.route("**/ui/api/overview.lag", async (route) => {
-      const ranked = (await (await route.fetch()).json()) as object;
-      await route.fulfill({ json: { ...ranked, unchecked: ["billing"], uncheckedCount: 3 } });
-    });
+    const unknown = { members: 1, lag: null, lagMs: null, commitAgeMs: null, isChecked: false };
+    const groups = ["billing", "b", "c"].map((group) => ({ group, ...unknown, problems: [] }));
+    const json = { groups, complete: true, warnings: [] };
+    await page.route("**/ui/api/groups.list", (route) => route.fulfill({ json }));
     await page.getByRole("link", { name: "Overview" }).click();
     const notice = page.getByText("3 groups could not be checked, and may be stalled:");
     await notice.getByRole("link", { name: "billing" }).waitFor({ timeout: 20_000 });

@@ -20,7 +20,7 @@ describeConsole("the overview of stuck work", { brokers: 2 }, (fixture) => {
     await transaction.send("orders", { value: "pending" });
 
     const page = await fixture.open("/ui/");
-    const stuck = page.getByRole("list", { name: "Stuck work" });
+    const stuck = page.getByRole("list", { name: "Needs attention" });
     await stuck.getByText("mailers has no worker, with 1 unfinished job.").waitFor();
     await stuck.getByText("billing has been open for").waitFor();
     const topOf = async (locator: Locator) => (await locator.boundingBox())!.y;
@@ -91,5 +91,37 @@ describeConsole("a drain that has ended", { brokers: 2 }, (fixture) => {
     await page.getByText("Broker 2 is drained, and will get no replicas.").waitFor();
     await page.getByRole("link", { name: "Broker 2" }).click();
     await page.getByText("Drained", { exact: true }).waitFor();
+  });
+});
+
+describeConsole("a broker that has died", { brokers: 3 }, (fixture) => {
+  test("lists the leader changes that it caused, and is not approved for a stop", async () => {
+    const admin = fixture.client.admin();
+    const victim = (await admin.describeQuorum()).leaderId === 3 ? 2 : 3;
+    const replicas = [victim, 1, 5 - victim];
+    const assignments = [0, 1, 2, 3, 4, 5].map((partition) => ({ partition, replicas }));
+    await admin.createTopics([
+      { name: "orders", assignments },
+      { name: "lone", assignments: [{ partition: 0, replicas: [victim] }] },
+    ]);
+    const page = await fixture.open(`/ui/cluster/brokers/${victim}`);
+    await page.getByText("stop now").waitFor();
+    await fixture.cluster.node(victim).kill();
+    await page.getByText(`Node ${victim} is not in service.`).waitFor();
+    expect(await page.getByText("can stop now").count()).toBe(0);
+    await screenshot(page, "broker-dead");
+    await page.getByRole("link", { name: "Events" }).click();
+    await page.getByText(`changed its leader from broker ${victim} to 1`).first().waitFor();
+    await page.getByText("more partitions changed their leader").waitFor();
+  });
+
+  test("has a progress bar for its drain, although the bytes to copy are unknown", async () => {
+    const admin = fixture.client.admin();
+    const { nodeId } = (await admin.describeCluster()).brokers.find(({ fenced }) => fenced)!;
+    await admin.drainBroker(nodeId);
+    const page = await fixture.open("/ui/cluster/moves");
+    await page.getByText(/^1 move running/).waitFor();
+    await page.getByRole("progressbar", { name: "Progress" }).waitFor();
+    await screenshot(page, "drain-unknown");
   });
 });

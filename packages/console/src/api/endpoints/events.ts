@@ -19,7 +19,7 @@ const nodeCursor = v.object({
 const filter = v.object({
   types: v.optional(v.pipe(v.array(name), v.maxLength(100))),
   topic: v.optional(name),
-  /** Selects the events that this node recorded, and those that are about it. */
+  /** Selects the events that this node recorded, and those that it is part of or has caused. */
   nodeId: v.optional(wholeNumber),
   after: v.optional(v.pipe(v.array(nodeCursor), v.maxLength(1_000))),
 });
@@ -41,15 +41,12 @@ export interface EventUpdate {
 export const eventEndpoints = {
   "events.follow": stream(filter, async function* (input, context): AsyncGenerator<EventUpdate> {
     const { nodeId, types, topic } = input;
-    const isSelected = (event: ClusterEvent) =>
-      nodeId === undefined ||
-      event.nodeId === nodeId ||
-      event.broker === nodeId ||
-      event.subjects.some(({ partitions }) => partitions?.some(({ broker }) => broker === nodeId));
     let after: EventCursor | undefined = input.after;
     for (;;) {
       const listing = await context.admin.listEvents({ types, topic, after });
-      const selected = listing.events.filter(isSelected);
+      const selected = listing.events.filter(
+        (each) => nodeId === undefined || concerns(each, nodeId),
+      );
       const events = selected.slice(-eventsPerUpdateMax).map(withDetails);
       after = listing.cursor;
       yield {
@@ -65,6 +62,17 @@ export const eventEndpoints = {
     }
   }),
 };
+
+function concerns({ type, message, subjects, ...event }: ClusterEvent, nodeId: number): boolean {
+  if (event.nodeId === nodeId || event.broker === nodeId) return true;
+  if (subjects.some(({ partitions }) => partitions?.some(({ broker }) => broker === nodeId))) {
+    return true;
+  }
+  // Only the sentence names the former leader and the cause. For these types, its only text from
+  // clients is topic names, which have no spaces.
+  const named = new RegExp(String.raw`\bbrokers? (\d+ and )*${nodeId}\b`);
+  return /^(leader|partition|isr)\./.test(type) && named.test(message);
+}
 
 /** The message of a summary of one topic already has the details. */
 function withDetails(event: ClusterEvent): DetailedEvent {

@@ -4,7 +4,6 @@ import { isLongOpen } from "@sordini/model/stuck";
 import * as v from "valibot";
 import { readClusterState } from "../cluster-state.ts";
 import { query } from "../endpoint.ts";
-import { rankGroups } from "../lagging-groups.ts";
 import { withAge } from "./cluster.ts";
 
 // These queries are separate, so that one that is denied or slow does not hide the others.
@@ -43,8 +42,4 @@ export const overviewEndpoints = {
       partitions: topics.reduce((sum, { partitions }) => sum + partitions, 0),
     };
   }),
-
-  "overview.lag": query(v.object({}), async (_, { admin }) =>
-    rankGroups(await admin.summarizeGroups()),
-  ),
 };

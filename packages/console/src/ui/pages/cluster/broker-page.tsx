@@ -99,7 +99,7 @@ function Details({ broker, cluster }: { broker: Broker; cluster: Cluster }) {
           <Properties items={properties} />
         </Card>
         <Card title="Restart check">
-          <StopCheck nodeId={nodeId} />
+          <StopCheck nodeId={nodeId} isDown={!broker.isUp} />
         </Card>
       </Columns>
       <LogDirs nodeId={nodeId} />

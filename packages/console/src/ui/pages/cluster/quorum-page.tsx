@@ -174,7 +174,12 @@ function Replicas({ quorum: { leaderId, voters, observers } }: { quorum: Quorum 
       </Card>
       {checkedId !== null && (
         <Dialog title={`Restart check for node ${checkedId}`} onClose={() => setCheckedId(null)}>
-          <StopCheck nodeId={checkedId} />
+          <StopCheck
+            nodeId={checkedId}
+            isDown={[...voters, ...observers].some(
+              ({ nodeId, state }) => nodeId === checkedId && state === "down",
+            )}
+          />
         </Dialog>
       )}
     </>

@@ -4,14 +4,15 @@ import { useQuery } from "../../client/hooks.ts";
 import { CodeBlock, Notice, QueryView } from "../../components/index.ts";
 
 /** Says whether a broker or a controller can be stopped now, and otherwise what would break. */
-export function StopCheck({ nodeId }: { nodeId: number }) {
+export function StopCheck({ nodeId, isDown }: { nodeId: number; isDown: boolean }) {
   const query = useQuery("cluster.checkStop", { nodeId }, { refreshMs: 3000 });
   return (
     <QueryView query={query}>
       {({ canStop, obstacles }) => (
         <>
+          {isDown && <Notice>Node {nodeId} is not in service. Start it, or wait for it.</Notice>}
           {/* An old approval is dangerous, so it disappears when a check fails. */}
-          {canStop && query.error === null && (
+          {canStop && !isDown && query.error === null && (
             <Notice tone="success">
               <strong>Node {nodeId} can stop now.</strong> No partition would go offline or below
               its minimum of in-sync replicas, and the quorum would keep its majority. Stop only one

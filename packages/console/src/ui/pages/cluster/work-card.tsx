@@ -34,12 +34,19 @@ export function WorkCard({ drain, isDrained = false, onStop }: WorkCardProps) {
 
 function Progress({ drain }: { drain: number | null }) {
   const [progress, setProgress] = useState<Output<"moves.follow"> | null>(null);
-  // The total omits the moves that have ended, so the bar uses the largest one that it has seen.
-  const [bytesMax, setBytesMax] = useState<number | null>(null);
+  const [bar, setBar] = useState({ bytesMax: 0, movesMax: 1, fraction: 0 });
   const onItem = (item: Output<"moves.follow">) => {
     setProgress(item);
-    const { bytesTotal } = item;
-    if (bytesTotal !== null) setBytesMax((bytes) => Math.max(bytes ?? 0, bytesTotal));
+    // The totals omit the moves that have ended, so the bar uses the largest ones that it has seen.
+    // The bytes are unknown whenever one move starts or ends, and then the number of moves counts.
+    setBar((old) => {
+      const moves = item.runningCount + item.plannedCount;
+      const movesMax = Math.max(old.movesMax, moves);
+      const bytesMax = Math.max(old.bytesMax, item.bytesTotal ?? 0);
+      const ended = moves === 0 ? 0 : 1 - moves / movesMax;
+      const copied = item.bytesTotal ? copiedFraction({ ...item, bytesTotal: bytesMax }) : null;
+      return { bytesMax, movesMax, fraction: Math.max(old.fraction, copied ?? ended) };
+    });
   };
   const { error, status } = useStream("moves.follow", { drain }, { onItem });
   if (error && !error.isDisconnected) return <ErrorNotice error={error} />;
@@ -48,7 +55,7 @@ function Progress({ drain }: { drain: number | null }) {
   const { bytesLeft, bytesPerSecond, timeLeftMs, runningCount, plannedCount, waits } = progress;
   return (
     <>
-      <Meter label="Progress" fraction={copiedFraction({ bytesLeft, bytesTotal: bytesMax })} />
+      <Meter label="Progress" fraction={bar.fraction} />
       <p>
         {formatCount(runningCount, "move")} running and {plannedCount} planned
         {bytesLeft !== null && ` · ${formatBytes(bytesLeft)} left`}

@@ -9,12 +9,13 @@ import {
   Stat,
   Stats,
   Unknown,
+  Warnings,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { formatNumber, unknownValue } from "../../text/format.ts";
+import { Alerts, UncheckedGroups } from "./alerts.tsx";
 import { Health } from "./health.tsx";
-import { StuckGroups, UncheckedGroups } from "./stuck-groups.tsx";
-import { Stuck } from "./stuck.tsx";
+import { rank } from "./ranking.ts";
 import { Traffic } from "./traffic.tsx";
 import { Apps, Queues } from "./workloads.tsx";
 import { WorstLag } from "./worst-lag.tsx";
@@ -22,19 +23,32 @@ import "./overview.css";
 
 export function OverviewPage() {
   const size = useQuery("overview.size", {});
-  const lag = useQuery("overview.lag", {}, { refreshMs: 10_000 });
+  const lag = useQuery("groups.list", {}, { refreshMs: 10_000 });
   const apps = useQuery("apps.list", {}, { refreshMs: 10_000 });
   const queues = useQuery("queues.list", {}, { refreshMs: 10_000 });
+  const transactions = useQuery("overview.transactions", {}, { refreshMs: 10_000 });
+  const ranking = rank([
+    ...ofKind("Group", lag.data?.groups),
+    ...ofKind("App", apps.data?.apps),
+    ...ofKind("Queue", queues.data?.queues),
+    ...ofKind("Transaction", transactions.data?.open),
+  ]);
+  // The cards of the groups, the apps and the queues say what is unknown about those.
+  const warnings =
+    transactions.error?.isDisconnected === false
+      ? [`Open transactions are unknown. ${transactions.error.message}`]
+      : (transactions.data?.warnings ?? []);
   const { activeBrokers, brokers, topics, partitions, bootstrap, isStale } = size.data ?? {};
   const brokersUp = brokers === undefined ? unknownValue : `${activeBrokers} of ${brokers}`;
-  const groups = lag.error === null ? lag.data?.groups : null;
+  const groups =
+    lag.error !== null || lag.data?.complete === false ? null : lag.data?.groups.length;
   const age = isStale && "Last known";
   return (
     <Page title="Overview">
       <Health />
-      <StuckGroups query={lag} />
-      <UncheckedGroups query={lag} />
-      <Stuck apps={apps} queues={queues} />
+      <Alerts ranking={ranking} />
+      <UncheckedGroups ranking={ranking} />
+      <Warnings sentences={warnings} />
       <Stats>
         <Stat
           label="Brokers up"
@@ -49,11 +63,15 @@ export function OverviewPage() {
       )}
       {topics === 0 && !isStale && bootstrap && <FirstSteps bootstrap={bootstrap} />}
       <Traffic />
-      <WorstLag query={lag} />
-      <Apps query={apps} />
-      <Queues query={queues} />
+      <WorstLag query={lag} ranking={ranking} />
+      <Apps query={apps} ranking={ranking} />
+      <Queues query={queues} ranking={ranking} />
     </Page>
   );
+}
+
+function ofKind<const Kind, Row>(kind: Kind, rows: readonly Row[] = []) {
+  return rows.map((row) => ({ ...row, kind }));
 }
 
 function FirstSteps({ bootstrap }: { bootstrap: string }) {

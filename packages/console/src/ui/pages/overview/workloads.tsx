@@ -1,6 +1,5 @@
 // The Overview omits these cards only for a cluster that is known to have no apps or queues.
 
-import { findQueueObstacle } from "@sordini/model/stuck";
 import type { ComponentChildren } from "preact";
 import type { Output } from "../../client/calls.ts";
 import type { Query } from "../../client/hooks.ts";
@@ -8,21 +7,22 @@ import { Card, LinkButton, QueryView, Table } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { appColumns } from "../apps/apps-page.tsx";
 import { queueColumns } from "../queues/queue-table.tsx";
+import { firstOf, type Ranked, rowsMax } from "./ranking.ts";
 
-const rowsMax = 5;
+export interface ListProps<Name extends "groups.list" | "apps.list" | "queues.list"> {
+  readonly query: Query<Output<Name>>;
+  readonly ranking: readonly Ranked[];
+}
 
 /** Lists the apps that have crashed or are stuck, and then those that lag most. */
-export function Apps({ query }: { query: Query<Output<"apps.list">> }) {
+export function Apps({ query, ranking }: ListProps<"apps.list">) {
   return (
     <Workloads title="Apps" view="apps" query={query} count={query.data?.apps.length}>
-      {({ apps, warnings }) => (
+      {({ warnings }) => (
         <Table
           label="Apps"
           urlPrefix="apps-"
-          rows={worstOf(apps, (app) => [
-            app.state === "crashed" || app.problems.length > 0,
-            app.lag,
-          ])}
+          rows={firstOf(ranking, "App")}
           columns={appColumns}
           rowKey={({ app }) => app}
           incomplete={warnings}
@@ -34,14 +34,14 @@ export function Apps({ query }: { query: Query<Output<"apps.list">> }) {
 }
 
 /** Lists the queues that are stuck, and then those with the most unfinished jobs. */
-export function Queues({ query }: { query: Query<Output<"queues.list">> }) {
+export function Queues({ query, ranking }: ListProps<"queues.list">) {
   return (
     <Workloads title="Queues" view="queues" query={query} count={query.data?.queues.length}>
-      {({ queues, warnings }) => (
+      {({ warnings }) => (
         <Table
           label="Queues"
           urlPrefix="queues-"
-          rows={worstOf(queues, (queue) => [findQueueObstacle(queue) !== null, queue.unfinished])}
+          rows={firstOf(ranking, "Queue")}
           columns={queueColumns()}
           rowKey={({ group }) => group}
           incomplete={warnings}
@@ -50,19 +50,6 @@ export function Queues({ query }: { query: Query<Output<"queues.list">> }) {
       )}
     </Workloads>
   );
-}
-
-/** An unknown backlog may be the largest, so it comes before the known ones. */
-function worstOf<Row>(
-  rows: readonly Row[],
-  rankOf: (row: Row) => readonly [isStuck: boolean, backlog: number | null],
-): Row[] {
-  const ranked = rows.map((row) => {
-    const [isStuck, backlog] = rankOf(row);
-    return { row, isStuck, backlog: backlog ?? Number.MAX_SAFE_INTEGER };
-  });
-  ranked.sort((a, b) => Number(b.isStuck) - Number(a.isStuck) || b.backlog - a.backlog);
-  return ranked.slice(0, rowsMax).map(({ row }) => row);
 }
 
 interface WorkloadsProps<Data> {

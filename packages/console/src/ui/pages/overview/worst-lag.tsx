@@ -1,7 +1,5 @@
 import type { GroupSummary } from "@sordini/client";
-import { CircleCheck, CircleHelp, Users } from "lucide-preact";
-import type { Output } from "../../client/calls.ts";
-import type { Query } from "../../client/hooks.ts";
+import { CircleCheck, Users } from "lucide-preact";
 import {
   Card,
   type Column,
@@ -13,6 +11,8 @@ import {
 import { link } from "../../routing/links.ts";
 import { formatAge, formatNumber, groupName } from "../../text/format.ts";
 import { formatTimeLag, Lag } from "../groups/lag.tsx";
+import { firstOf } from "./ranking.ts";
+import type { ListProps } from "./workloads.tsx";
 
 const lagColumns: readonly Column<GroupSummary>[] = [
   {
@@ -54,7 +54,7 @@ const lagColumns: readonly Column<GroupSummary>[] = [
   },
 ];
 
-export function WorstLag({ query }: { query: Query<Output<"overview.lag">> }) {
+export function WorstLag({ query, ranking }: ListProps<"groups.list">) {
   const action = (
     <LinkButton small href={link("groups")}>
       All groups
@@ -63,14 +63,14 @@ export function WorstLag({ query }: { query: Query<Output<"overview.lag">> }) {
   return (
     <Card title="Worst lag" actions={action} flush>
       <QueryView query={query}>
-        {({ groups, worst, hasUncounted, warnings }) => (
+        {({ groups, warnings }) => (
           <Table
             label="Lagging groups"
-            rows={worst}
+            rows={firstOf(ranking, "Group").filter(({ level }) => level !== "done")}
             columns={lagColumns}
             rowKey={({ group }) => group}
             incomplete={warnings}
-            empty={<NoLag hasGroups={groups !== 0} hasUncounted={hasUncounted} />}
+            empty={<NoLag hasGroups={groups.length > 0} />}
           />
         )}
       </QueryView>
@@ -78,14 +78,7 @@ export function WorstLag({ query }: { query: Query<Output<"overview.lag">> }) {
   );
 }
 
-function NoLag({ hasGroups, hasUncounted }: { hasGroups: boolean; hasUncounted: boolean }) {
-  if (hasUncounted) {
-    return (
-      <EmptyState title="The lag of some groups is unknown" icon={CircleHelp}>
-        They have no committed offset in a partition that has records.
-      </EmptyState>
-    );
-  }
+function NoLag({ hasGroups }: { hasGroups: boolean }) {
   if (hasGroups) return <EmptyState title="No group is behind" icon={CircleCheck} />;
   return (
     <EmptyState title="No groups" icon={Users}>
