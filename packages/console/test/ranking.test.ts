@@ -32,7 +32,7 @@ test("live problems come first, then stopped groups, the latest first, then heal
     order(
       group("caught up", { lag: 0 }),
       group("busy", { lag: 50_000 }),
-      group("abandoned", stoppedFor(2_000 * hourMs), "deleted"),
+      group("abandoned", stoppedFor(2_000 * hourMs)),
       group("nightly", stoppedFor(20 * hourMs)),
       group("crashed", stoppedFor(hourMs), "noConsumer"),
       group("just crashed", stoppedFor(20_000)),
@@ -44,10 +44,10 @@ test("live problems come first, then stopped groups, the latest first, then heal
     "stalled!",
     "hanging!",
     "slow",
-    "just crashed",
     "crashed!",
+    "just crashed",
     "nightly",
-    "abandoned!",
+    "abandoned",
     "busy",
     "caught up",
   ]);

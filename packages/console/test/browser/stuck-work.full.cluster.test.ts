@@ -98,14 +98,11 @@ describeConsole("a broker that has died", { brokers: 3 }, (fixture) => {
   test("lists the leader changes that it caused, and is not approved for a stop", async () => {
     const admin = fixture.client.admin();
     const victim = (await admin.describeQuorum()).leaderId === 3 ? 2 : 3;
-    const replicas = [victim, 1, 5 - victim];
+    const replicas = [victim, 1];
     const assignments = [0, 1, 2, 3, 4, 5].map((partition) => ({ partition, replicas }));
-    await admin.createTopics([
-      { name: "orders", assignments },
-      { name: "lone", assignments: [{ partition: 0, replicas: [victim] }] },
-    ]);
+    await admin.createTopics([{ name: "orders", assignments }]);
     const page = await fixture.open(`/ui/cluster/brokers/${victim}`);
-    await page.getByText("stop now").waitFor();
+    await page.getByText("can stop now").waitFor();
     await fixture.cluster.node(victim).kill();
     await page.getByText(`Node ${victim} is not in service.`).waitFor();
     expect(await page.getByText("can stop now").count()).toBe(0);
@@ -118,9 +115,20 @@ describeConsole("a broker that has died", { brokers: 3 }, (fixture) => {
   test("has a progress bar for its drain, although the bytes to copy are unknown", async () => {
     const admin = fixture.client.admin();
     const { nodeId } = (await admin.describeCluster()).brokers.find(({ fenced }) => fenced)!;
+    await fixture.cluster.node(nodeId).start();
+    await admin.createTopics([
+      { name: "lone", assignments: [{ partition: 0, replicas: [nodeId] }] },
+    ]);
+    await fixture.cluster.node(nodeId).kill();
+    const isFenced = async () =>
+      (await admin.describeCluster()).brokers.some((each) => each.fenced);
+    await expect.poll(isFenced, { timeout: 20_000 }).toBe(true);
     await admin.drainBroker(nodeId);
+    // A moving partition without a leader has no size.
+    await admin.movePartitions([{ topic: "lone", partition: 0, replicas: [1] }]);
     const page = await fixture.open("/ui/cluster/moves");
-    await page.getByText(/^1 move running/).waitFor();
+    const summary = page.getByText(/running and \d+ planned/);
+    expect(await summary.innerText()).not.toContain("left");
     await page.getByRole("progressbar", { name: "Progress" }).waitFor();
     await screenshot(page, "drain-unknown");
   });

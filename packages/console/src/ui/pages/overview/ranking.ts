@@ -39,7 +39,7 @@ const levels = [
 
 interface Rank {
   readonly level: (typeof levels)[number];
-  /** Whether it is listed under "Needs attention". */
+  /** Whether it is listed under "Needs attention", which also puts it first in its level. */
   readonly isAlert: boolean;
   /** These order a level, the largest first. Null is unknown, and comes before any number. */
   readonly sizes: readonly [first: number | null, second: number | null];
@@ -55,6 +55,7 @@ export function rank(subjects: readonly Subject[]): Ranked[] {
     .sort(
       (a, b) =>
         levels.indexOf(a.level) - levels.indexOf(b.level) ||
+        Number(b.isAlert) - Number(a.isAlert) ||
         largest(b.sizes[0]) - largest(a.sizes[0]) ||
         largest(b.sizes[1]) - largest(a.sizes[1]),
     );
