@@ -37,7 +37,7 @@ test("the page needs no secret, and its session says what the cluster has", asyn
 test.each([
   ["overview.health", "findings"],
   ["overview.size", "activeBrokers"],
-  ["overview.lag", group],
+  ["groups.list", group],
   ["topics.summaries", topic],
   ["topics.offsets", '"endOffset":1'],
   ["topics.sizes", "sizeBytes"],

@@ -163,7 +163,7 @@ test("a group of the consumer protocol is outputOf the same way", async ({ onTes
   expect(await described()).toContain("Stable, type consumer, assignor uniform, 1 member, lag 0+");
   expect(await described()).toMatch(/No commit.*may hang on its first record/s);
   expect((await outputOf("group list --type consumer")).slice(1)).toEqual([
-    "modern Stable consumer consumer 1 - - - no-commit",
+    "modern Stable consumer consumer 1 - Ns - no-commit",
   ]);
   await refused("group reset modern --topic orders --to latest", "has active members");
 });
