@@ -108,7 +108,7 @@ describeConsole("the Messages page", { settings }, (fixture) => {
     await button(page, "Look up key").click();
     await field(page, "Key").fill("flight-7");
     await button(page, "Look up").click();
-    await page.getByText("Its latest record, a tombstone, is at offset").waitFor();
+    await page.getByText("The key's latest record, a tombstone, is at offset").waitFor();
     await expect.poll(() => keys(page)).toEqual(["flight-7", "flight-7"]);
     await look(page, "lookup");
   });

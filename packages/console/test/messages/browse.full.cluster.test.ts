@@ -80,7 +80,9 @@ test("pages through many partitions in both directions, from every kind of start
   expect(older.values).toBe("596 595 594");
   expect((await page(view, { at: "after", cursor: older.newer ?? "" })).values).toBe("597 598 599");
   expect(await page(view, { at: "oldest" })).toMatchObject({ values: "0 1 2", older: null });
-  expect((await page(view, { at: "time", timestampMs: 1_300 })).values).toBe("300 301 302");
+  expect((await page({ ...view, from: { timestampMs: 1_300 } }, { at: "oldest" })).values).toBe(
+    "300 301 302",
+  );
   const found = await page({ ...view, filter: "int(value) % 250 == 1" }, { at: "newest" }, 50);
   expect(found).toMatchObject({ values: "501 251 1", status: "end", scannedOffsets: 600 });
   expect(await client.admin().listGroups()).toEqual([]);
@@ -140,7 +142,7 @@ test("hides aborted records and markers, and reports an open transaction", async
     values: "committed 1 0",
     heldBackOffsets: 1,
   });
-  const all = await page({ ...view, isolation: "read_uncommitted" }, { at: "offset", offset: 2 });
+  const all = await page({ ...view, isolation: "read_uncommitted", from: 2 }, { at: "oldest" });
   expect(all.values).toBe("aborted committed open");
   const record = readRecord(context(), { ...view, partition: 0, offset: 2, rendering: "detail" });
   await expect(record).rejects.toThrow("its record was aborted");
@@ -156,6 +158,30 @@ test("a cursor survives deleted records, but not a recreated topic", async () =>
   await client.admin().createTopics([{ name: "short", partitions: 1 }]);
   await expect(page(view, { at: "after", cursor })).rejects.toThrow("a deleted topic");
 });
+
+test.each(["oldest", "newest"] as const)(
+  "an export from the %s record continues where retention has overtaken it",
+  async (at) => {
+    const topic = `overtaken-${at}`;
+    const admin = client.admin();
+    await fill(topic, { partitions: 1, count: 10 });
+    const overtaken = contextWith({
+      async readBatches(...request) {
+        await admin.deleteRecords([{ topic, partition: 0, beforeOffset: 6 }]);
+        return admin.readBatches(...request);
+      },
+    });
+    const request = { view: viewOf(topic), start: { at }, limit: 100, timeLimitMs: Infinity };
+    const updates = await Array.fromAsync(readPage(overtaken, { ...request, rendering: "jsonl" }));
+    const offsets = updates.flatMap(({ rows }) => rows.map((row) => JSON.parse(row).offset));
+    expect(offsets.sort((a, b) => a - b)).toEqual([6, 7, 8, 9]);
+    expect(updates.at(-1)).toMatchObject({
+      status: "end",
+      unavailable: [],
+      deleted: [{ partition: 0, from: 0, to: 6 }],
+    });
+  },
+);
 
 test("an export fails if its topic is recreated while it runs", async () => {
   // The records do not fit one read.

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import type { Start } from "../../src/api/messages/browse.ts";
 import type { PageUpdate } from "../../src/api/messages/model.ts";
 import { collectExport } from "../../src/ui/pages/messages/export-result.ts";
 
@@ -8,6 +7,8 @@ const complete: PageUpdate<string> = {
   direction: "backward",
   older: null,
   newer: null,
+  beforeStart: null,
+  deleted: [],
   scannedOffsets: 2,
   totalOffsets: 2,
   status: "end",
@@ -17,9 +18,9 @@ const complete: PageUpdate<string> = {
   schemaProblem: null,
 };
 
-function collect(changes: readonly Partial<PageUpdate<string>>[], start: Start = { at: "newest" }) {
+function collect(changes: readonly Partial<PageUpdate<string>>[]) {
   const updates = changes.map((each) => ({ ...complete, ...each }));
-  return collectExport(updates, { start, lengthMax: 1 << 20, onProgress: () => undefined });
+  return collectExport(updates, { lengthMax: 1 << 20, onProgress: () => undefined });
 }
 
 test("a complete export has the oldest record first, and no gaps", async () => {
@@ -32,17 +33,15 @@ test.each<[string, Partial<PageUpdate<string>>]>([
   ["The time limit was reached, so newer", { status: "timeLimit", direction: "forward" }],
   ["The size limit of 1 MiB", { status: "scanning", rows: ["x".repeat(1 << 20)] }],
   ["Partition 2 could not be read", { unavailable: [{ partition: 2, reason: "No leader." }] }],
+  [
+    "6 offsets were deleted before being read: 2 to 7 of partition 1",
+    { deleted: [{ partition: 1, from: 2, to: 8 }] },
+  ],
   ["An open transaction hides 3 offsets", { heldBackOffsets: 3 }],
   ["could not be decoded", { schemaProblem: "Schema 1 is not available." }],
   ["left out: No such key", { filterError: "No such key" }],
 ])("an export says: %s", async (sentence, change) => {
   expect((await collect([change])).gaps).toEqual([expect.stringContaining(sentence)]);
-});
-
-test("an export from an offset says so only if there are earlier records", async () => {
-  const start = { at: "offset", offset: 5 } as const;
-  expect((await collect([{ older: "cursor" }], start)).gaps[0]).toContain("before offset 5");
-  expect((await collect([{}], start)).gaps).toEqual([]);
 });
 
 test("events that end early are an error", async () => {

@@ -3,8 +3,8 @@ import type { Admin } from "@sordini/client";
 import { buildMarkerBatch, readBatchHeader } from "@sordini/records";
 import * as fc from "fast-check";
 import { expect, inject, test, vi } from "vitest";
-import type { Direction, Message, Row } from "../../src/api/messages/model.ts";
-import { type Range, Scan, type ScanOptions } from "../../src/api/messages/scan.ts";
+import type { Direction, Message, Range, Row } from "../../src/api/messages/model.ts";
+import { Scan, type ScanOptions } from "../../src/api/messages/scan.ts";
 import { Codecs } from "../../src/api/messages/worker/codecs.ts";
 import { examine } from "../../src/api/messages/worker/examine.ts";
 import { automatic, buildBatch } from "./logs.ts";
@@ -68,8 +68,12 @@ function marker(offset: number): Uint8Array {
 }
 
 /** A broker that returns a few batches for each partition, and serves only some partitions. */
-function adminOf(topic: readonly Log[], readSize: number): Pick<Admin, "readBatches"> {
+function adminOf(
+  topic: readonly Log[],
+  readSize: number,
+): Pick<Admin, "readBatches" | "listOffsets"> {
   return {
+    listOffsets: () => Promise.reject(new Error("No records are deleted during a scan.")),
     readBatches: async (positions) =>
       positions.map((position, index) => {
         const { batches, abortedOffsets } = topic[position.partition] as Log;
@@ -224,7 +228,7 @@ test.each(["forward", "backward"] as const)(
       topic: "t",
       isolation: "read_committed",
       rendering: "preview",
-      admin: { readBatches },
+      admin: { ...adminOf([], 0), readBatches },
       inspection,
       direction,
       ranges: [{ partition: 0, from: isForward ? 0 : count, to: isForward ? count : 0 }],

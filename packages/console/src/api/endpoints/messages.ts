@@ -50,14 +50,13 @@ const view = v.object({
   decoders,
   search: v.optional(shortText),
   filter: v.optional(shortText),
+  from: v.optional(v.union([wholeNumber, v.object({ timestampMs: wholeNumber })])),
   key: v.optional(content),
   columns: v.optional(v.pipe(v.array(shortText), v.maxLength(columnsMax))),
 });
 
 const start = v.variant("at", [
   v.object({ at: v.picklist(["newest", "oldest"]) }),
-  v.object({ at: v.literal("offset"), offset: wholeNumber }),
-  v.object({ at: v.literal("time"), timestampMs: wholeNumber }),
   v.object({ at: v.picklist(["before", "after"]), cursor }),
 ]);
 
@@ -143,6 +142,18 @@ export const messagesEndpoints = {
     const { jsonLine, losses } = await encodeEdit(call, input);
     return { jsonLine, losses };
   }),
+
+  /** Returns the sides of a draft, or of an unedited copy, that the topic's schemas do not fit. */
+  "messages.misfits": query(
+    v.union([edit, v.object({ topic: shortText, source: editSource })]),
+    async (input, call) => {
+      const record =
+        "draft" in input
+          ? (await encodeEdit(call, input)).record
+          : (await readOriginal(call, input.source)).original;
+      return inspectionOf(call, input.topic).misfits(record);
+    },
+  ),
 
   "messages.produce": change(
     "topic",

@@ -7,6 +7,7 @@ import type {
   Conditions,
   Decoders,
   Direction,
+  LowerBound,
   PageUpdate,
   RecordAddress,
   Rendering,
@@ -33,11 +34,12 @@ export interface MessagesContext {
   readonly signal: AbortSignal;
 }
 
-/** Which records the user wants to see, and how. */
+/** Which records the user wants to see, and how. A page, a tail and an export take the same. */
 export interface View extends Selection {
   readonly decoders: Decoders;
   readonly search?: string | undefined;
   readonly filter?: string | undefined;
+  readonly from?: LowerBound | undefined;
   /** Only records with this key. */
   readonly key?: Content | undefined;
   /** The fields that each preview must have among its cells, however wide its value is. */
@@ -47,8 +49,6 @@ export interface View extends Selection {
 /** Where a page starts. "newest" and "before" read backward, and the others read forward. */
 export type Start =
   | { readonly at: "newest" | "oldest" }
-  | { readonly at: "offset"; readonly offset: number }
-  | { readonly at: "time"; readonly timestampMs: number }
   | { readonly at: "before" | "after"; readonly cursor: string };
 
 export interface PageRequest<Form extends Rendering> {
@@ -71,9 +71,13 @@ export async function* readPage<Form extends Rendering>(
   const admin = client.admin();
   const inspection = new Inspection(worker, client, view.topic);
   const { selection, conditions } = await resolveView(inspection, view);
-  const snapshot = await takeSnapshot(admin, selection);
+  const whole = await takeSnapshot(admin, selection);
+  const snapshot = await narrow(admin, whole, view);
+  const starts = new Map(snapshot.bounds.map((each) => [each.partition, each.start]));
+  const beforeStart = view.from ? cursorIfAnyBeyond(whole, starts, "start") : null;
   const direction = start.at === "newest" || start.at === "before" ? "backward" : "forward";
-  const origin = await locate(admin, { selection, snapshot, start });
+  const origin =
+    "cursor" in start ? parseCursor(snapshot, start.cursor) : new Map<number, number>();
   const ranges = snapshot.bounds.map((bounds) => {
     const [near, far] = endsOf(bounds, direction);
     const { partition } = bounds;
@@ -101,6 +105,8 @@ export async function* readPage<Form extends Rendering>(
       direction,
       older: cursorIfAnyBeyond(snapshot, low, "start"),
       newer: cursorIfAnyBeyond(snapshot, high, "end"),
+      beforeStart,
+      deleted: scan.deleted,
       scannedOffsets: scan.scannedOffsets,
       totalOffsets: scan.totalOffsets,
       status,
@@ -161,6 +167,7 @@ export async function readRecord<Form extends Rendering>(
     await checkSameTopic(admin, topic, snapshot);
     return { record, topicId };
   }
+  if (scan.deleted.length > 0) throw missing("It has been deleted.");
   throw missing(
     scan.unavailable[0]?.reason ??
       "It is a transaction marker, or its record was aborted or removed by compaction.",
@@ -173,10 +180,10 @@ export async function readRecord<Form extends Rendering>(
  */
 export async function resolveView(
   inspection: Inspection,
-  { topic, partitions, isolation, search, filter, key: content }: View,
+  { topic, partitions, isolation, search, filter, from, key: content }: View,
 ): Promise<{ selection: Selection; conditions: Conditions }> {
   const selection = { topic, partitions, isolation };
-  if (content === undefined) return { selection, conditions: { search, filter } };
+  if (content === undefined) return { selection, conditions: { search, filter, from } };
   const draft = { key: content, value: { encoding: "none", text: "" }, headers: [] } as const;
   const { key } = (await inspection.encode(draft)).record;
   if (key === null) throw new EndpointError("A lookup needs a key.");
@@ -185,31 +192,21 @@ export async function resolveView(
   const keyPayload = frame
     ? { bytes: frame.payload, schemas: await inspection.versionsOf(frame.id, topic) }
     : undefined;
-  return { selection, conditions: { search, filter, key, keyText, keyPayload } };
+  return { selection, conditions: { search, filter, from, key, keyText, keyPayload } };
 }
 
-/** Returns where to start in each partition. A partition without a position is read completely. */
-async function locate(
-  admin: Admin,
-  { selection, snapshot, start }: { selection: Selection; snapshot: Snapshot; start: Start },
-): Promise<Positions> {
-  switch (start.at) {
-    case "newest":
-    case "oldest":
-      return new Map();
-    case "offset":
-      return new Map(snapshot.partitions.map((partition) => [partition, start.offset]));
-    case "before":
-    case "after":
-      return parseCursor(snapshot, start.cursor);
-    case "time": {
-      const { topic, isolation } = selection;
-      const online = snapshot.bounds.map(({ partition }) => ({ topic, partition }));
-      const { timestampMs } = start;
-      const found = await admin.listOffsets(online, { timestampMs }, { isolation });
-      return new Map(found.map(({ partition, offset }) => [partition, offset ?? Infinity]));
-    }
-  }
+/** Moves the start of each partition to its first record that is not below the view's bound. */
+export async function narrow(admin: Admin, snapshot: Snapshot, view: View): Promise<Snapshot> {
+  const { topic, isolation, from = 0 } = view;
+  const online = snapshot.bounds.map(({ partition }) => ({ topic, partition }));
+  const found =
+    typeof from === "number"
+      ? online.map(() => ({ offset: from }))
+      : await admin.listOffsets(online, from, { isolation });
+  const bounds = snapshot.bounds.map((each, index) => {
+    return { ...each, start: clamp(found[index]?.offset ?? Infinity, each) };
+  });
+  return { ...snapshot, bounds };
 }
 
 function endsOf({ start, end }: Bounds, direction: Direction): [near: number, far: number] {

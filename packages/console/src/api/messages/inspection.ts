@@ -4,7 +4,7 @@ import { resolveSchema } from "@sordini/schemas/wire";
 import type { AppReport, PublishedApp } from "@sordini/streams/tools";
 import { EndpointError } from "../failures.ts";
 import { schemaLookupMs, schemaLookupsMax, schemasLengthMax, workerDeadlineMs } from "./limits.ts";
-import type { RawRecord, RecordContent, Rendering } from "./model.ts";
+import type { RawRecord, RecordContent, Rendering, Side } from "./model.ts";
 import { lookupKeyOf, type SchemaKey, type SchemaLookup, type SchemaUse } from "./worker/codecs.ts";
 import type { Edit, Editable, Edited } from "./worker/edit.ts";
 import type { Examined, ExamineRequest } from "./worker/examine.ts";
@@ -78,6 +78,21 @@ export class Inspection {
       const { contents, missing } = valueOf(result);
       if (!(await this.#lookUpMissing(missing))) return contents;
     }
+  }
+
+  /** Returns the sides that have a subject in the topic, of which no version decodes them. */
+  async misfits(record: RawRecord): Promise<Side[]> {
+    const [content] = await this.decode([record]);
+    const misfits: Side[] = [];
+    for (const side of ["key", "value"] as const) {
+      const field = content?.[side];
+      if (!field) continue;
+      const prefix = `${this.#topic}-${side}`;
+      const listed = await this.#client.schemaRegistry().listSchemas({ prefix, deleted: true });
+      const ids = listed.filter(({ subject }) => subject === prefix).map(({ id }) => id);
+      if (ids.length > 0 && !ids.includes(field.schemaId ?? 0)) misfits.push(side);
+    }
+    return misfits;
   }
 
   /** Returns the line that makes `sordini produce` send a record. */

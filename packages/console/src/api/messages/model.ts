@@ -1,4 +1,5 @@
 // The types that the Messages page, its endpoints and their worker thread share.
+import type { Conditions as Search } from "@sordini/search";
 import type { CsvRow } from "@sordini/search/csv";
 
 /** How to read a key or value. "auto" tries the registry, JSON, text, an integer key, and hex. */
@@ -28,7 +29,7 @@ export interface Field {
   /** True if the bytes or a header name a schema, even one that did not decode them. */
   readonly hasSchemaId?: boolean;
   /** Why the chosen decoder or the record's schema could not be used. */
-  readonly problem?: string;
+  readonly problem?: string | undefined;
 }
 
 export interface RecordAddress {
@@ -99,7 +100,17 @@ export interface Renderings {
 
 export type Rendering = keyof Renderings;
 
-export type { Conditions } from "@sordini/search";
+/** Leaves out the records with a lower offset, or with an earlier timestamp. */
+export type LowerBound = number | { readonly timestampMs: number };
+
+export type Conditions = Search & { readonly from?: LowerBound | undefined };
+
+/** The offsets of one partition. Reading backward, `to` is below `from`. */
+export interface Range {
+  readonly partition: number;
+  readonly from: number;
+  readonly to: number;
+}
 
 /** "forward" reads towards higher offsets. */
 export type Direction = "forward" | "backward";
@@ -126,6 +137,10 @@ export interface PageUpdate<R = Row> extends Notices {
   /** The cursors on both sides of all rows so far. Null if no offset lies on that side. */
   readonly older: string | null;
   readonly newer: string | null;
+  /** The cursor at the view's lower bound, if there are offsets below that. */
+  readonly beforeStart: string | null;
+  /** The offsets that were deleted before the scan reached them, in ascending ranges. */
+  readonly deleted: readonly Range[];
   readonly scannedOffsets: number;
   /** The number of offsets from the page's start to the end of the topic, in its direction. */
   readonly totalOffsets: number;
@@ -145,6 +160,8 @@ export interface TailUpdate extends Notices {
   readonly periodMs: number | null;
   /** How many of the new offsets were passed over without being examined. */
   readonly skippedOffsets: number;
+  /** How many of the offsets that existed when the tail started it has not examined. */
+  readonly olderOffsets: number;
   /** True if the topic was deleted and created again, so that the earlier rows are not its own. */
   readonly isRecreated: boolean;
   /** Resumes the tail after this event. */

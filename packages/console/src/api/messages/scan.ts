@@ -13,6 +13,7 @@ import type {
   Conditions,
   Decoders,
   Direction,
+  Range,
   Rendering,
   Renderings,
   UnavailablePartition,
@@ -20,15 +21,8 @@ import type {
 import type { Positions } from "./snapshot.ts";
 import type { Chunk } from "./worker/examine.ts";
 
-/** The offsets of one partition to scan. Reading backward, `to` is below `from`. */
-export interface Range {
-  readonly partition: number;
-  readonly from: number;
-  readonly to: number;
-}
-
 export interface ScanOptions<Form extends Rendering> {
-  readonly admin: Pick<Admin, "readBatches">;
+  readonly admin: Pick<Admin, "readBatches" | "listOffsets">;
   readonly inspection: Pick<Inspection, "examine">;
   readonly topic: string;
   readonly isolation: Isolation;
@@ -49,6 +43,8 @@ interface Offsets {
 }
 
 interface PartitionScan<R> extends PartitionState<R>, Range {
+  to: number;
+  deleted: Range[];
   /**
    * Logs can only be read forward, so a backward scan reads a window of this many offsets below its
    * position. The window grows over gaps and small records, and shrinks if it does not fit a read.
@@ -85,6 +81,7 @@ export class Scan<Form extends Rendering> {
       matches: [],
       windowOffsets: Math.min(options.limit, heldRowsMax),
       failure: null,
+      deleted: [],
     }));
   }
 
@@ -122,6 +119,10 @@ export class Scan<Form extends Rendering> {
     return this.#partitions.flatMap(({ partition, failure: reason }) =>
       reason === null ? [] : { partition, reason },
     );
+  }
+
+  get deleted(): Range[] {
+    return this.#partitions.flatMap(({ deleted }) => deleted);
   }
 
   /** Reads and examines some batches, and returns the next rows. Rejects if Read is denied. */
@@ -191,7 +192,11 @@ export class Scan<Form extends Rendering> {
     });
     this.#latest.clear();
     const results = await admin.readBatches(positions, { bytesMax, isolation });
+    const overtaken = await this.#skipDeleted(
+      states.filter((_, index) => results[index]?.error?.code === "OFFSET_OUT_OF_RANGE"),
+    );
     return states.flatMap((state, index) => {
+      if (overtaken.includes(state)) return [];
       const { error, bytes, abortedOffsets } = results[index] as StoredBatches;
       if (error?.code === "TOPIC_AUTHORIZATION_FAILED") throw error;
       state.failure = error?.message ?? null;
@@ -201,6 +206,29 @@ export class Scan<Form extends Rendering> {
       const chunk = { partition, position, rank, to, readOffset, bytes, abortedOffsets };
       this.#latest.set(partition, { chunk, ...offsetsOf(chunk) });
       return chunk;
+    });
+  }
+
+  /** Moves the partitions that retention has overtaken to their new start, and returns them. */
+  async #skipDeleted(states: readonly PartitionScan<unknown>[]): Promise<PartitionScan<unknown>[]> {
+    if (states.length === 0) return [];
+    const { admin, topic, direction } = this.#options;
+    const sources = states.map(({ partition }) => ({ topic, partition }));
+    const starts = await admin.listOffsets(sources, "earliest");
+    const [low, high] =
+      direction === "forward" ? (["position", "to"] as const) : (["to", "position"] as const);
+    return states.filter((state, index) => {
+      const start = starts[index]?.offset ?? 0;
+      if (start <= this.#readOffset(state)) return false;
+      const gap = {
+        partition: state.partition,
+        from: state[low],
+        to: Math.min(start, state[high]),
+      };
+      // A merge that drops matches rewinds the partition, so this gap can include earlier ones.
+      state.deleted = [...state.deleted.filter(({ to }) => to <= gap.from), gap];
+      state[low] = gap.to;
+      return true;
     });
   }
 

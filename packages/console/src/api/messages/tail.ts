@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { type MessagesContext, resolveView, type View } from "./browse.ts";
+import { type MessagesContext, narrow, resolveView, type View } from "./browse.ts";
 import { Inspection } from "./inspection.ts";
 import {
   tailIntervalMs,
@@ -9,8 +9,8 @@ import {
   tailScanMsMax,
   tailSchemasMs,
 } from "./limits.ts";
-import type { Row, TailUpdate } from "./model.ts";
-import { type Range, Scan } from "./scan.ts";
+import type { Range, Row, TailUpdate } from "./model.ts";
+import { Scan } from "./scan.ts";
 import {
   clamp,
   formatCursor,
@@ -38,7 +38,7 @@ export async function* tail(
   let inspection = new Inspection(worker, client, view.topic);
   let inspectionAtMs = performance.now();
   const { selection, conditions } = await resolveView(inspection, view);
-  const hasConditions = Object.values(conditions).some(Boolean);
+  const hasConditions = Boolean(view.search || view.filter || view.key);
   const nextWait = impatientWaits();
   let previousAtMs: number | null = null;
   for (let round = 0, previous = cursor; ; round++) {
@@ -52,14 +52,14 @@ export async function* tail(
     const isRecreated = previous !== undefined && !isOfTopic(snapshot, previous);
     if (isRecreated) previous = undefined;
     const seen: Positions = previous === undefined ? new Map() : parseCursor(snapshot, previous);
-    const fresh = snapshot.bounds
+    const isLive = previous !== undefined;
+    const fresh = (isLive ? snapshot : await narrow(admin, snapshot, view)).bounds
       .map((bounds) => {
         const { partition, start, end } = bounds;
         return { partition, from: end, to: clamp(seen.get(partition) ?? start, bounds) };
       })
       .filter(({ from, to }) => from > to);
     const newOffsets = fresh.reduce((sum, { from, to }) => sum + from - to, 0);
-    const isLive = previous !== undefined;
     const isSampled = isLive && !hasConditions && newOffsets > tailRowsMax;
     const scan = new Scan({
       ...selection,
@@ -81,6 +81,7 @@ export async function* tail(
       newOffsets: isLive ? newOffsets : 0,
       periodMs: previousAtMs === null ? null : snapshotAtMs - previousAtMs,
       skippedOffsets: isLive ? newOffsets - scan.scannedOffsets : 0,
+      olderOffsets: isLive ? 0 : newOffsets - scan.scannedOffsets,
       isRecreated,
       cursor: previous,
       unavailable: [...snapshot.unavailable, ...scan.unavailable],

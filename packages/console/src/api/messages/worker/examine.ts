@@ -175,7 +175,7 @@ class Examiner {
       for (const view of this.#isForward ? records : lastReversed(records)) {
         const record = new InspectedRecord({ partition, view, decoders, codecs: this.#codecs });
         const tooLarge = checkHeaders(partition, view);
-        const isMatch = tooLarge === null && this.#matcher.matches(record);
+        const isMatch = tooLarge === null && this.#matches(record);
         const sizeBytes = isMatch ? renderedBytes(record, rendering) : 0;
         state.rank = this.#merge.rankAfter(state, view.timestamp);
         state.position = this.#merge.positionAfter(view.offset);
@@ -197,6 +197,14 @@ class Examiner {
       this.#decompressedBytes += batchDecompressedBytesMax;
     }
     return true;
+  }
+
+  /** Timestamps need not increase, so a record after the scan's start can still be too early. */
+  #matches(record: InspectedRecord): boolean {
+    const { from = 0 } = this.#request.conditions;
+    const isEarly =
+      typeof from === "number" ? record.offset < from : record.timestampMs < from.timestampMs;
+    return !isEarly && this.#matcher.matches(record);
   }
 
   /** Yields the records with offsets from `low` up to, but excluding, `high`. */

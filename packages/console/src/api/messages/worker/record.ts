@@ -56,7 +56,10 @@ export class InspectedRecord implements SearchedRecord {
     const schemaHeader = this.#schemaHeader(side);
     const options = { side, codecs, schemaHeader, lengthMax, originOf: () => this.#origin() };
     const field = decode(bytes, { ...options, decoder: decoders[side] });
-    return guessRecordFrame(bytes, schemaHeader) ? { ...field, hasSchemaId: true } : field;
+    if (!guessRecordFrame(bytes, schemaHeader)) return field;
+    // A 64-bit key from 2^24 on begins like a schema id. It is a number unless a schema decodes it.
+    const isNumber = field.format === "integer" && !schemaHeader && decoders[side] !== "schema";
+    return isNumber ? { ...field, problem: undefined } : { ...field, hasSchemaId: true };
   }
 
   decoded(side: Side): Part | null {

@@ -12,13 +12,20 @@ import {
   Loading,
   Notice,
   ProgressBar,
+  Warnings,
 } from "../../components/index.ts";
 import { formatCount, formatNumber } from "../../text/format.ts";
 import { ColumnPicker } from "./columns.tsx";
-import { describeUndecoded } from "./export-result.ts";
-import { VisibleText } from "./field.tsx";
+import { describeDeleted, describeUndecoded } from "./export-result.ts";
 import { MessageTable, MissingRecords } from "./message-table.tsx";
-import { currentOrigin, hasConditions, openDialog, type PageInput, select } from "./url-state.ts";
+import {
+  currentOrigin,
+  hasConditions,
+  openDialog,
+  type PageInput,
+  select,
+  withoutStart,
+} from "./url-state.ts";
 
 /** A page that is being read, perhaps in several requests. Its counts cover all of them. */
 type Progress = PageUpdate;
@@ -43,10 +50,8 @@ export function RecordBrowser({ request }: { request: PageInput }) {
     <>
       <ErrorNotice error={stream.error} />
       <MissingRecords notices={progress} />
-      {hasConditions(view) && progress?.schemaProblem && (
-        <Notice tone="warning">{describeUndecoded(progress.schemaProblem)}</Notice>
-      )}
-      {progress && <KeyLookup request={request} progress={progress} />}
+      {progress && <Warnings sentences={describeGaps(progress, request, isRunning)} />}
+      {progress && <LatestOfKey request={request} progress={progress} />}
       <Card flush>
         <div class="messages-status">
           <span role="status">{progress ? describe(progress, request) : "Reading…"}</span>
@@ -120,9 +125,22 @@ function combine(earlier: Progress | undefined, update: PageUpdate): Progress {
     ...(update.direction === "backward" ? { newer: earlier.newer } : { older: earlier.older }),
     scannedOffsets: earlier.scannedOffsets + update.scannedOffsets,
     totalOffsets: earlier.scannedOffsets + update.totalOffsets,
+    deleted: [...earlier.deleted, ...update.deleted],
     filterError: earlier.filterError ?? update.filterError,
     schemaProblem: earlier.schemaProblem ?? update.schemaProblem,
   };
+}
+
+function describeGaps(progress: Progress, { view }: PageInput, isRunning: boolean) {
+  const { status, schemaProblem, deleted, totalOffsets, scannedOffsets } = progress;
+  const isStopped = !isRunning && (status === "timeLimit" || status === "scanning");
+  const cause = status === "timeLimit" ? "stopped at its time limit" : "has stopped";
+  const left = formatCount(totalOffsets - scannedOffsets, "offset");
+  return [
+    isStopped ? `The search ${cause}, with ${left} unread. Continue to read further.` : null,
+    hasConditions(view) && schemaProblem ? describeUndecoded(schemaProblem) : null,
+    describeDeleted(deleted),
+  ];
 }
 
 function describe({ rows, scannedOffsets, totalOffsets }: Progress, { view }: PageInput): string {
@@ -135,23 +153,26 @@ function describe({ rows, scannedOffsets, totalOffsets }: Progress, { view }: Pa
 }
 
 function Pager({ progress }: { progress: Progress | undefined }) {
-  const { older = null, newer = null } = progress ?? {};
-  const toOlder = { label: "Older", cursor: older, parameter: "before" };
-  const toNewer = { label: "Newer", cursor: newer, parameter: "after" };
+  const { older = null, newer = null, beforeStart = null } = progress ?? {};
+  // The records before the start are outside the selection, so going there removes the start.
+  const toOlder =
+    older === null && beforeStart !== null
+      ? {
+          label: "Before the start",
+          cursor: beforeStart,
+          to: { ...withoutStart, before: beforeStart },
+        }
+      : { label: "Older", cursor: older, to: { before: older } };
+  const toNewer = { label: "Newer", cursor: newer, to: { after: newer } };
   const buttons = currentOrigin() === "newest" ? [toNewer, toOlder] : [toOlder, toNewer];
-  const goTo = (parameter: string, cursor: string | null) => {
-    select({ [parameter]: cursor });
+  const goTo = (parameters: Record<string, string | null>) => {
+    select(parameters);
     scrollTo(0, 0);
   };
   return (
     <div class="row messages-pager">
-      {buttons.map(({ label, cursor, parameter }, index) => (
-        <Button
-          key={label}
-          small
-          disabled={cursor === null}
-          onClick={() => goTo(parameter, cursor)}
-        >
+      {buttons.map(({ label, cursor, to }, index) => (
+        <Button key={label} small disabled={cursor === null} onClick={() => goTo(to)}>
           {index === 0 && <ChevronLeft />}
           {label}
           {index === 1 && <ChevronRight />}
@@ -161,52 +182,28 @@ function Pager({ progress }: { progress: Progress | undefined }) {
   );
 }
 
-function KeyLookup({ request, progress }: { request: PageInput; progress: Progress }) {
-  const { rows, unavailable } = progress;
+function LatestOfKey({ request, progress }: { request: PageInput; progress: Progress }) {
   const { view, start } = request;
-  if (view.key === undefined) return null;
-  const [first] = rows;
+  const [first] = progress.rows;
   const isNarrowed = Boolean(view.search || view.filter || view.partitions);
-  const isLatest = start.at === "newest" && !isNarrowed && unavailable.length === 0;
-  const clear = () => select({ key: null, keyAs: null, keySchema: null, keyMessage: null });
-  return (
-    <Notice
-      action={
-        <Button small onClick={clear}>
-          Show all keys
-        </Button>
-      }
-    >
-      These are the records with the key{" "}
-      <code>
-        <VisibleText text={view.key.text} />
-      </code>
-      .{" "}
-      {isLatest && first && !("problem" in first) && (
-        <strong>
-          Its latest record{first.value === null && ", a tombstone,"} is at offset {first.offset} of
-          partition {first.partition}.
-        </strong>
-      )}
-    </Notice>
-  );
+  const isLatest = start.at === "newest" && !isNarrowed && progress.unavailable.length === 0;
+  if (!view.key || !isLatest || !first || "problem" in first) return null;
+  const latest = first.value === null ? "latest record, a tombstone," : "latest record";
+  const address = `offset ${first.offset} of partition ${first.partition}`;
+  return <Notice>{`The key's ${latest} is at ${address}.`}</Notice>;
 }
 
 function NoRecords({ request, progress }: { request: PageInput; progress: Progress | undefined }) {
   const { view, start } = request;
   const isWritable = useAppOfTopic(view.topic) === null;
   if (progress?.status !== "end") {
-    return (
-      <EmptyState title="Nothing found so far" icon={SearchX}>
-        Continue to read further.
-      </EmptyState>
-    );
+    return <EmptyState title="Nothing found so far" icon={SearchX} />;
   }
   if (progress.unavailable.length > 0 || progress.heldBackOffsets > 0) {
     return <EmptyState title="Nothing found in the records that could be read" icon={SearchX} />;
   }
   if (hasConditions(view)) return <EmptyState title="No records match" icon={SearchX} />;
-  if (start.at !== "newest" && start.at !== "oldest") {
+  if ("cursor" in start || view.from) {
     return <EmptyState title="There are no more records in this direction" />;
   }
   const action = <Button onClick={() => openDialog("produce")}>Produce a record</Button>;

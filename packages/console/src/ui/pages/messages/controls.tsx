@@ -1,5 +1,5 @@
 import { KeyRound, Radio, RefreshCw } from "lucide-preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import {
   Button,
   CheckboxField,
@@ -10,8 +10,8 @@ import {
 } from "../../components/index.ts";
 import { setUrlParameters, urlParameter } from "../../routing/location.ts";
 import { formatDateTime } from "../../text/format.ts";
-import { parsePartitions, partitionsError } from "../../text/offsets.ts";
 import {
+  checkParameters,
   currentOrigin,
   decoderLabels,
   numberOf,
@@ -26,19 +26,19 @@ interface ControlsProps {
   readonly view: View;
   readonly limit: number;
   readonly isLive: boolean;
+  readonly typed: ReturnType<typeof useTypedParameters>;
   readonly onRefresh: () => void;
 }
 
 const pageSizes = ["25", "50", "100", "500"].map((size) => ({ value: size, label: size }));
 
 /** Choices apply at once. Typed text applies on Enter, because a search can be expensive. */
-export function Controls({ view, limit, isLive, onRefresh }: ControlsProps) {
-  const { bind, isValid, apply } = useTypedParameters();
+export function Controls({ view, limit, isLive, typed, onRefresh }: ControlsProps) {
+  const { bind, apply } = typed;
   const origin = currentOrigin();
   const submit = (event: Event) => {
     event.preventDefault();
-    apply();
-    onRefresh();
+    if (apply()) onRefresh();
   };
   const startAt = (from: string) => {
     const time = from === "time" ? String(Date.now() - 3_600_000) : null;
@@ -77,18 +77,11 @@ export function Controls({ view, limit, isLive, onRefresh }: ControlsProps) {
             onChange={startAt}
           />
         )}
-        {!isLive && origin === "offset" && (
-          <TextField label="Offset" type="number" min={0} {...bind("offset")} />
-        )}
-        {!isLive && origin === "time" && (
+        {origin === "offset" && <TextField label="Offset" {...bind("offset")} />}
+        {origin === "time" && (
           <TextField label="Local time" type="datetime-local" step={1} {...bind("time")} />
         )}
-        <TextField
-          label="Partitions"
-          placeholder="All, or 0, 3-5"
-          error={isValid ? null : partitionsError}
-          {...bind("partition")}
-        />
+        <TextField label="Partitions" placeholder="All, or 0, 3-5" {...bind("partition")} />
         <DisplayOptions view={view} limit={limit} isLive={isLive} />
       </Toolbar>
       <FilterHelp />
@@ -107,22 +100,30 @@ function OptionsToggle() {
 }
 
 /** Holds the text of the fields until `apply` moves it into the URL. */
-function useTypedParameters() {
+export function useTypedParameters() {
   const applied = typedParameters();
-  const [typed, setTyped] = useState(applied);
-  useEffect(() => setTyped(applied), [JSON.stringify(applied)]);
+  const base = JSON.stringify([applied, urlParameter("key")]);
+  const [draft, setDraft] = useState({ base, typed: applied });
+  if (draft.base !== base) setDraft({ base, typed: applied });
+  const typed = draft.base === base ? draft.typed : applied;
+  // The field has no milliseconds, so a time that was not edited is taken from the URL.
+  const time = typed.time === applied.time ? urlParameter("time") : String(Date.parse(typed.time));
+  const parameters: Record<string, string | null> = { ...typed, time };
+  const errors: Record<string, string | null> = checkParameters((name) => parameters[name] ?? null);
   const bind = (name: keyof typeof typed) => ({
     value: typed[name],
-    onChange: (value: string) => setTyped({ ...typed, [name]: value }),
+    error: errors[name],
+    onChange: (value: string) => setDraft({ base, typed: { ...typed, [name]: value } }),
   });
-  const isValid = parsePartitions(typed.partition) !== null;
+  /** Returns false, and applies nothing, if a field that is still needed is invalid. */
   const apply = (changes: Readonly<Record<string, string | null>> = {}) => {
-    if (!isValid) return;
-    const isTimeEdited = typed.time !== applied.time;
-    const time = isTimeEdited ? String(Date.parse(typed.time) || "") : urlParameter("time");
-    select({ ...typed, time, ...changes });
+    const isValid = Object.entries(errors).every(([name, error]) => !error || name in changes);
+    if (!isValid) return false;
+    setDraft({ base, typed: applied });
+    select({ ...parameters, ...changes });
+    return true;
   };
-  return { bind, isValid, apply };
+  return { bind, apply, isPending: JSON.stringify(typed) !== JSON.stringify(applied) };
 }
 
 function typedParameters() {
@@ -137,7 +138,7 @@ function typedParameters() {
   };
 }
 
-function DisplayOptions({ view, limit, isLive }: Omit<ControlsProps, "onRefresh">) {
+function DisplayOptions({ view, limit, isLive }: Omit<ControlsProps, "typed" | "onRefresh">) {
   const decoder = (side: "key" | "value") => ({
     value: view.decoders[side],
     options: optionsOf(decoderLabels),

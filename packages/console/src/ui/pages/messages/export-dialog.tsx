@@ -17,7 +17,8 @@ import {
 import { formatCount } from "../../text/format.ts";
 import { download } from "./download.ts";
 import { collectExport } from "./export-result.ts";
-import { openDialog, optionsOf, originStart, type PageInput } from "./url-state.ts";
+import { SelectionSummary } from "./selection.tsx";
+import { openDialog, optionsOf, originStart, type View } from "./url-state.ts";
 
 type ExportInput = Input<"messages.export">;
 
@@ -26,14 +27,14 @@ const recordsMax = 100_000;
 const lengthMax = 256 << 20;
 
 /** Saves the records that match. It stays open to say what the file lacks, if anything. */
-export function ExportDialog({ request }: { request: PageInput }) {
+export function ExportDialog({ view }: { view: View }) {
   const [result, setResult] = useState<Summary | null>(null);
   const finish = (summary: Summary) => {
     if (summary.gaps.length > 0) return setResult(summary);
     toast(`Exported ${formatCount(summary.count, "record")}.`);
     close();
   };
-  if (result === null) return <ExportForm request={request} onSaved={finish} />;
+  if (result === null) return <ExportForm view={view} onSaved={finish} />;
   const footer = (
     <Button type="submit" variant="primary">
       Done
@@ -56,23 +57,22 @@ function close(): void {
   openDialog(null);
 }
 
-function ExportForm({ request, onSaved }: { request: PageInput; onSaved: (_: Summary) => void }) {
+function ExportForm({ view, onSaved }: { view: View; onSaved: (_: Summary) => void }) {
   const [rendering, setRendering] = useState<ExportInput["rendering"]>("jsonl");
   const [limit, setLimit] = useState(String(recordsMax));
   const [count, setCount] = useState<number | null>(null);
   const [error, setError] = useState<ApiError | null>(null);
   const cancellation = useRef(new AbortController()).current;
   useEffect(() => () => cancellation.abort(), []);
-  const { topic } = request.view;
+  const { topic } = view;
   const name = `${topic}.${rendering}`;
   const run = async () => {
     setError(null);
     setCount(0);
     try {
-      const start = originStart();
-      const input = { ...request, start, limit: Number(limit), rendering };
+      const input = { view, start: originStart(), limit: Number(limit), rendering };
       const updates = readStream("messages.export", input, { signal: cancellation.signal });
-      const options = { start, lengthMax, onProgress: setCount };
+      const options = { lengthMax, onProgress: setCount };
       const { records, gaps } = await collectExport(updates, options);
       download(name, rendering === "csv" ? csvLines(records as CsvRow[]) : (records as string[]));
       onSaved({ count: records.length, gaps });
@@ -98,10 +98,8 @@ function ExportForm({ request, onSaved }: { request: PageInput; onSaved: (_: Sum
       onEdit={() => setError(null)}
       onClose={close}
     >
-      <p>
-        The export has the records of all pages, with the same start, partitions, search and filter.
-        The file lists the oldest record first.
-      </p>
+      <SelectionSummary view={view} isFixed />
+      <p>The file has the selected records of all pages, with the oldest first.</p>
       <FieldRow>
         <SegmentedField
           label="Format"

@@ -1,7 +1,6 @@
 import type { CsvRow } from "@sordini/search/csv";
-import type { Start } from "../../../api/messages/browse.ts";
-import type { PageUpdate } from "../../../api/messages/model.ts";
-import { formatCount, formatDateTime } from "../../text/format.ts";
+import type { PageUpdate, Range } from "../../../api/messages/model.ts";
+import { formatCount } from "../../text/format.ts";
 
 export type ExportRow = string | CsvRow;
 
@@ -13,7 +12,6 @@ export interface ExportResult {
 }
 
 interface CollectOptions {
-  readonly start: Start;
   /** The browser holds the whole file, so an export ends at this many characters. */
   readonly lengthMax: number;
   readonly onProgress: (count: number) => void;
@@ -22,7 +20,7 @@ interface CollectOptions {
 /** Gathers the events of an export. Rejects if they end before the scan has. */
 export async function collectExport(
   updates: AsyncIterable<PageUpdate<ExportRow>> | Iterable<PageUpdate<ExportRow>>,
-  { start, lengthMax, onProgress }: CollectOptions,
+  { lengthMax, onProgress }: CollectOptions,
 ): Promise<ExportResult> {
   const records: ExportRow[] = [];
   let length = 0;
@@ -34,7 +32,7 @@ export async function collectExport(
     if (update.direction === "backward") records.reverse();
     const gaps = [
       checkEnd(update, lengthMax),
-      checkStart(update, start),
+      describeDeleted(update.deleted),
       ...describeNotices(update),
     ];
     return { records, gaps: gaps.filter((gap) => gap !== null) };
@@ -58,10 +56,16 @@ function checkEnd({ status, direction }: PageUpdate<unknown>, lengthMax: number)
   return `${limit} was reached, so ${rest} records may be missing. sordini consume has no limit.`;
 }
 
-function checkStart({ older }: PageUpdate<unknown>, start: Start): string | null {
-  if (older === null || (start.at !== "offset" && start.at !== "time")) return null;
-  const origin = start.at === "time" ? formatDateTime(start.timestampMs) : `offset ${start.offset}`;
-  return `The records before ${origin} are left out. Start at the oldest record to include them.`;
+/** Names the offsets that retention or a user has deleted while they were waiting to be read. */
+export function describeDeleted(deleted: readonly Range[]): string | null {
+  if (deleted.length === 0) return null;
+  const total = deleted.reduce((sum, { from, to }) => sum + to - from, 0);
+  const count = formatCount(total, "offset was", "offsets were");
+  const named = deleted
+    .slice(0, 10)
+    .map(({ partition, from, to }) => `${from} to ${to - 1} of partition ${partition}`);
+  if (deleted.length > named.length) named.push("and more");
+  return `${count} deleted before being read: ${named.join(", ")}.`;
 }
 
 function describeNotices(update: PageUpdate<unknown>): string[] {

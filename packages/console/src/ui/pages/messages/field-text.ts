@@ -31,7 +31,7 @@ function spaced({ format, text }: Field): string {
 }
 
 /** Indents JSON without parsing it, which would round numbers and drop duplicate keys. */
-function indented(json: string): Piece[] | null {
+export function indented(json: string): Piece[] | null {
   const tokens =
     json.match(/"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:]+/g) ?? [];
   if (tokens.length > coloredPartsMax) return null;

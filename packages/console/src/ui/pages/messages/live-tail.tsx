@@ -25,10 +25,11 @@ const behindAfterMs = 2_500;
 interface Tail {
   readonly rows: readonly Row[];
   readonly skippedOffsets: number;
+  readonly olderOffsets: number;
   readonly recent: readonly TailUpdate[];
 }
 
-const emptyTail: Tail = { rows: [], skippedOffsets: 0, recent: [] };
+const emptyTail: Tail = { rows: [], skippedOffsets: 0, olderOffsets: 0, recent: [] };
 
 /** Shows records as they arrive. Its parent must change its `key` prop whenever `view` changes. */
 export function LiveTail({ view }: { view: View }) {
@@ -43,9 +44,10 @@ export function LiveTail({ view }: { view: View }) {
         setRecreated(true);
         setTail(emptyTail);
       }
-      setTail(({ rows, skippedOffsets, recent }) => ({
+      setTail(({ rows, skippedOffsets, olderOffsets, recent }) => ({
         rows: update.rows.length === 0 ? rows : [...update.rows, ...rows].slice(0, rowsMax),
         skippedOffsets: skippedOffsets + update.skippedOffsets,
+        olderOffsets: olderOffsets + update.olderOffsets,
         recent: [...recent, update].slice(-recentEventsMax),
       }));
     },
@@ -79,9 +81,7 @@ export function LiveTail({ view }: { view: View }) {
           ) : (
             <Activity tail={tail} view={view} isOpen={stream.status === "open"} />
           )}
-          {tail.skippedOffsets > 0 && (
-            <span class="muted">{formatCount(tail.skippedOffsets, "record")} skipped so far</span>
-          )}
+          <Omissions tail={tail} />
           <div class="row messages-pager">
             <ColumnPicker />
             <Button
@@ -97,6 +97,17 @@ export function LiveTail({ view }: { view: View }) {
       </Card>
     </>
   );
+}
+
+/** Says which of the selected records the tail may lack. */
+function Omissions({ tail: { skippedOffsets, olderOffsets, rows } }: { tail: Tail }) {
+  const older = formatCount(olderOffsets, "older offset");
+  const texts = [
+    skippedOffsets > 0 && `${formatCount(skippedOffsets, "record")} skipped so far.`,
+    rows.length === rowsMax && `Only the newest ${formatNumber(rowsMax)} are kept.`,
+    olderOffsets > 0 && `The tail stopped looking back, and left ${older} unread.`,
+  ];
+  return <span class="muted">{texts.filter(Boolean).join(" ")}</span>;
 }
 
 /** Short transactions come and go, so only one that stays open is worth a notice. */

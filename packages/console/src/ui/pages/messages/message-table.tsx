@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { type ComponentChildren, Fragment } from "preact";
-import { useEffect, useMemo } from "preact/hooks";
+import { useCallback, useEffect, useMemo, useState } from "preact/hooks";
 import type { Message, Notices, Row } from "../../../api/messages/model.ts";
 import { Badge, Button, type Column, Notice, Table } from "../../components/index.ts";
 import { hrefWith, navigate } from "../../routing/location.ts";
@@ -145,10 +145,6 @@ function widthFor(texts: readonly string[], lengthMax: number): number {
 }
 
 function columnsOf(messages: readonly Message[], paths: readonly string[]): Column<Row>[] {
-  // Most formats have a label in front of the text.
-  const keys = messages.map(({ key }) =>
-    key?.format === "text" ? key.text : `${key?.format ?? ""} ${typeOf(key) ?? ""}${key?.text}`,
-  );
   const fields = paths.map(fieldColumn).map((column) => {
     const texts = messages.map((each) => textAt(each, column.header));
     return { ...column, width: widthFor([column.header, ...texts], 25) };
@@ -157,11 +153,10 @@ function columnsOf(messages: readonly Message[], paths: readonly string[]): Colu
   if (fields.length > 0 && types.length > 0) {
     fields.unshift({ ...typeColumn, width: widthFor(types, 25) });
   }
-  const key = { ...keyColumn, width: widthFor(keys, 18) };
   if (!messages.some(({ failure }) => failure)) {
     return [
       ...positionColumns,
-      key,
+      keyColumn,
       ...(fields.length > 0 ? fields : [valueColumn, headersColumn]),
     ];
   }
@@ -169,12 +164,31 @@ function columnsOf(messages: readonly Message[], paths: readonly string[]): Colu
   const hasPartitions = messages.some(({ partition }) => partition > 0);
   return [
     ...positionColumns.filter(({ id }) => id !== "partition" || hasPartitions),
-    ...(messages.some((each) => each.key) ? [key] : []),
+    ...(messages.some((each) => each.key) ? [keyColumn] : []),
     ...(fields.length > 0
       ? [...fields, { ...reasonColumn, width: 320 }]
       : [wrappedValueColumn, reasonColumn]),
     attemptsColumn,
   ];
+}
+
+/** Gives the keys the width that the other columns leave, as far as they need it. */
+function withKeyWidth(columns: Column<Row>[], messages: readonly Message[], tableWidth: number) {
+  // Most formats have a label in front of the text.
+  const keys = messages.map(({ key }) =>
+    key?.format === "text" ? key.text : `${key?.format ?? ""} ${typeOf(key) ?? ""}${key?.text}`,
+  );
+  const valueWidth = widthFor(
+    messages.map(({ value }) => value?.text ?? ""),
+    40,
+  );
+  const others = columns.filter((column) => column !== keyColumn);
+  const free = others.reduce(
+    (left, { width = Math.max(120, valueWidth) }) => left - width,
+    tableWidth,
+  );
+  const width = Math.max(widthFor(keys, 18), Math.min(free, widthFor(keys, Infinity)));
+  return columns.map((column) => (column === keyColumn ? { ...column, width } : column));
 }
 
 /** On a phone, each part of a record has a line of its own. */
@@ -216,6 +230,12 @@ export function MessageTable({ rows, empty }: { rows: readonly Row[]; empty: Com
   const paths = chosenPaths(messages);
   const unread = paths.filter((path) => messages.some((each) => isUnread(each, path)));
   useEffect(() => requestColumns(unread), [JSON.stringify(unread)]);
+  const [width, setWidth] = useState(0);
+  const measure = useCallback((element: HTMLElement | null) => {
+    const observer = new ResizeObserver(() => setWidth(element?.clientWidth ?? 0));
+    if (element) observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
   if (isNarrow.value && rows.length > 0) {
     return (
       <div>
@@ -226,11 +246,11 @@ export function MessageTable({ rows, empty }: { rows: readonly Row[]; empty: Com
     );
   }
   return (
-    <div class="messages-table">
+    <div class="messages-table" ref={measure}>
       <Table
         label="Messages"
         rows={rows}
-        columns={columnsOf(messages, paths)}
+        columns={withKeyWidth(columnsOf(messages, paths), messages, width)}
         rowKey={recordId}
         empty={empty}
         urlPrefix="table-"

@@ -2,11 +2,11 @@ import { useComputed } from "@preact/signals";
 import { Download, Lock, Plus, Undo2 } from "lucide-preact";
 import { useEffect, useState } from "preact/hooks";
 import { useAppOfTopic } from "../../client/apps.ts";
-import { Button, EmptyState, TopicLayout } from "../../components/index.ts";
+import { Button, EmptyState, Notice, TopicLayout } from "../../components/index.ts";
 import { urlParameter } from "../../routing/location.ts";
 import { RecordBrowser } from "./browser.tsx";
 import { requestedColumns } from "./columns.tsx";
-import { Controls } from "./controls.tsx";
+import { Controls, useTypedParameters } from "./controls.tsx";
 import { ExportDialog } from "./export-dialog.tsx";
 import { KeyDialog } from "./key-dialog.tsx";
 import { LiveTail } from "./live-tail.tsx";
@@ -14,14 +14,17 @@ import "./messages.css";
 import { ProduceDialog } from "./produce-dialog.tsx";
 import { RecordDialog } from "./record-dialog.tsx";
 import { RedriveDialog } from "./redrive-dialog.tsx";
+import { SelectionSummary } from "./selection.tsx";
 import { shownMessages } from "./shown-messages.ts";
 import {
+  checkParameters,
   currentRecord,
   currentStart,
   currentView,
   numberOf,
   openDialog,
   recordId,
+  select,
 } from "./url-state.ts";
 
 /** Browses, tails, searches and produces the records of a topic. */
@@ -57,6 +60,11 @@ function Messages({ topic, isWritable }: { topic: string; isWritable: boolean })
     shownMessages.value.some(({ failure }) => failure),
   ).value;
   useEffect(() => forgetTopic, []);
+  const typed = useTypedParameters();
+  const invalid = Object.entries(checkParameters(urlParameter)).find(([, error]) => error);
+  const openExport = () => {
+    if (!typed.isPending || typed.apply()) openDialog("export");
+  };
   const actions = (
     <>
       {hasDeadLetters && (
@@ -64,7 +72,7 @@ function Messages({ topic, isWritable }: { topic: string; isWritable: boolean })
           Redrive all
         </Button>
       )}
-      <Button icon={Download} onClick={() => openDialog("export")}>
+      <Button icon={Download} onClick={openExport}>
         Export
       </Button>
       {isWritable && (
@@ -76,11 +84,28 @@ function Messages({ topic, isWritable }: { topic: string; isWritable: boolean })
   );
   return (
     <TopicLayout topic={topic} actions={actions}>
-      <Controls view={view} limit={request.limit} isLive={isLive} onRefresh={refresh} />
-      {isLive ? (
-        <LiveTail key={JSON.stringify(view)} view={view} />
+      <Controls
+        view={view}
+        limit={request.limit}
+        isLive={isLive}
+        typed={typed}
+        onRefresh={refresh}
+      />
+      {invalid ? (
+        <InvalidLink name={invalid[0]} advice={invalid[1]} />
       ) : (
-        <RecordBrowser key={JSON.stringify([request, refreshCount])} request={request} />
+        <>
+          <div class="row">
+            <SelectionSummary view={view} />
+            {typed.isPending && <span class="muted">What you have typed is not applied yet.</span>}
+          </div>
+          {isLive ? (
+            <LiveTail key={JSON.stringify(view)} view={view} />
+          ) : (
+            <RecordBrowser key={JSON.stringify([request, refreshCount])} request={request} />
+          )}
+          {dialog === "export" && <ExportDialog view={view} />}
+        </>
       )}
       {record && (
         <RecordDialog key={recordId(record)} view={view} address={record} onProduced={refresh} />
@@ -89,8 +114,24 @@ function Messages({ topic, isWritable }: { topic: string; isWritable: boolean })
         <ProduceDialog topic={topic} onDone={refresh} onClose={() => openDialog(null)} />
       )}
       {dialog === "key" && <KeyDialog view={view} />}
-      {dialog === "export" && <ExportDialog request={request} />}
       {dialog === "redrive" && <RedriveDialog view={view} />}
     </TopicLayout>
+  );
+}
+
+function InvalidLink({ name, advice }: { name: string; advice: string | null }) {
+  const remove = () =>
+    select({ [name]: null, ...(urlParameter("from") === name && { from: null }) });
+  return (
+    <Notice
+      tone="warning"
+      action={
+        <Button small onClick={remove}>
+          Remove it
+        </Button>
+      }
+    >
+      The link has {name}={urlParameter(name)}, which is invalid. {advice}
+    </Notice>
   );
 }

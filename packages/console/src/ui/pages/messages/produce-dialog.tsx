@@ -1,6 +1,5 @@
 import { cli, withInput } from "@sordini/base/commands";
 import { useState } from "preact/hooks";
-import type { Editable } from "../../../api/messages/worker/edit.ts";
 import type { Input } from "../../client/calls.ts";
 import { useDebounced, useQuery } from "../../client/hooks.ts";
 import {
@@ -19,7 +18,7 @@ import {
   type Home,
   useDestination,
 } from "./destination.tsx";
-import { editOf, type Form, formOf } from "./edit.ts";
+import { editOf, type Form, formOf, type Original, withIndentation } from "./edit.ts";
 import { HeaderFields } from "./header-fields.tsx";
 import { sides, useContent, useSchemaConfirmation, useTopicSchemas } from "./topic-schemas.tsx";
 import { encodingLabels } from "./url-state.ts";
@@ -27,7 +26,7 @@ import { encodingLabels } from "./url-state.ts";
 type Source = Input<"messages.editable">;
 
 interface ProduceDialogProps extends DialogHandlers, Home {
-  readonly original?: Editable & { readonly source: Source };
+  readonly original?: Original & { readonly source: Source };
 }
 
 const encodings = { key: encodingLabels, value: { ...encodingLabels, none: "Null (tombstone)" } };
@@ -38,9 +37,9 @@ const editTitle = "Edit and resend";
 export function EditDialog({ source, ...props }: DialogHandlers & Home & { source: Source }) {
   const query = useQuery("messages.editable", source, { refreshMs: null });
   // The form is compared with the record as it was first loaded, even if a refresh fails.
-  const [editable, setEditable] = useState<Editable>();
+  const [editable, setEditable] = useState<Original>();
   if (editable) return <ProduceDialog {...props} original={{ ...editable, source }} />;
-  if (query.data) setEditable(query.data);
+  if (query.data) setEditable(withIndentation(query.data));
   return (
     <Dialog title={editTitle} onClose={props.onClose} wide>
       <QueryView query={query}>{() => null}</QueryView>
@@ -51,15 +50,17 @@ export function EditDialog({ source, ...props }: DialogHandlers & Home & { sourc
 /** Produces a new record, or an edited copy of `original`. */
 export function ProduceDialog(props: ProduceDialogProps) {
   const { original } = props;
-  const { form, parts, setHeaders, draft, destination, fields, confirmation } = useForm(props);
+  const { form, parts, setHeaders, draft, destination, fields, schemas, plain } = useForm(props);
   const request = { topic: destination.topic, draft, source: original?.source };
   const current = JSON.stringify(parts.key.isLoading || parts.value.isLoading ? null : request);
   const settled = useDebounced(current);
   const checked = JSON.parse(settled) as typeof request | null;
   const encoded = useQuery("messages.encode", checked, { refreshMs: null });
+  const record = encoded.data ? checked : null;
+  const confirmation = useSchemaConfirmation(schemas, { topic: destination.topic, plain, record });
   const confirm = () => {
     if (settled !== current || !encoded.data) return "The record has not passed its check yet.";
-    return confirmation.isAllowed ? { ...destination, ...request } : "Confirm the warning above.";
+    return confirmation.obstacle ?? { ...destination, ...request };
   };
   const produce = cli("produce", [destination.topic], {
     input: "jsonl",
@@ -151,6 +152,5 @@ function useForm({ original, ...home }: ProduceDialogProps) {
     if (draft[side] === undefined && original?.framed.includes(side)) return false;
     return form[side]?.encoding !== "schema" && form[side]?.encoding !== "none";
   });
-  const confirmation = useSchemaConfirmation(schemas, { topic, plain });
-  return { form, parts: { key, value }, setHeaders, draft, destination, fields, confirmation };
+  return { form, parts: { key, value }, setHeaders, draft, destination, fields, schemas, plain };
 }

@@ -19,8 +19,8 @@ type Unmatched = Input<"messages.redrive">["unmatched"];
 
 /** Previews and starts a redrive, which sends dead letters back to their original topics. */
 export function RedriveDialog({ view }: { view: View }) {
-  const { topic, search, filter, key, partitions } = view;
-  const isFiltered = [search, filter, key, partitions].some((each) => each !== undefined);
+  const { topic, search, filter, key, partitions, from } = view;
+  const isFiltered = [search, filter, key, partitions, from].some((each) => each !== undefined);
   const [typed, setTyped] = useState("");
   const settled = useDebounced(typed);
   const to = settled || undefined;

@@ -23,7 +23,8 @@ export function ResendDialog(
   const { destination, fields } = useDestination(letter ?? source).resolve({ hasNewKey: false });
   const { topic } = destination;
   const plain = sides.filter((side) => original[side] !== null && !original[side]?.hasSchemaId);
-  const confirmation = useSchemaConfirmation(useTopicSchemas(topic), { topic, plain });
+  const record = { topic, source: { ...source, isDeadLetter: Boolean(letter) } };
+  const confirmation = useSchemaConfirmation(useTopicSchemas(topic), { topic, plain, record });
   const { allGroups, isConfirmed, fieldsFor } = useRecipients();
   const isRefused = letter?.isCompacted === true && letter.topic === topic;
   const isOrigin = letter?.topic === topic && letter.partition === destination.partition;
@@ -32,8 +33,7 @@ export function ResendDialog(
   const recipient = allGroups ? null : group;
   const isReturned = letter?.topic === topic && !isRefused;
   const needsAllGroups = isReturned && recipient === null && !allGroups;
-  const isReady =
-    confirmation.isAllowed && !isRefused && !needsAllGroups && isConfirmed(idleGroups);
+  const isReady = !isRefused && !needsAllGroups && isConfirmed(idleGroups);
   const input = { ...destination, source, isDeadLetter: Boolean(letter), allGroups };
   const produce = cli("produce", [destination.topic], {
     input: "jsonl",
@@ -49,7 +49,7 @@ export function ResendDialog(
       action="Resend"
       endpoint="messages.resend"
       target={useTarget([(letter ?? source).topic])}
-      input={isReady ? input : "Resolve the warning above."}
+      input={confirmation.obstacle ?? (isReady ? input : "Resolve the warning above.")}
       // No command sends a single copy to one group.
       command={recipient === null ? command : []}
       success={describeStored}

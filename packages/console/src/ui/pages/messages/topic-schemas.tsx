@@ -1,6 +1,7 @@
 // A record without the topic's schema stops its consumers, so writing one takes a confirmation.
 import { useEffect, useState } from "preact/hooks";
 import type { Side } from "../../../api/messages/model.ts";
+import type { Input } from "../../client/calls.ts";
 import { hasSchemaRegistry } from "../../client/features.ts";
 import { useDebounced, useQuery } from "../../client/hooks.ts";
 import { CheckboxField, Notice } from "../../components/index.ts";
@@ -36,7 +37,9 @@ export function useTopicSchemas(topic: string): TopicSchemas {
     if (!data && hasSchemaRegistry()) return { warning: stillLoading };
     // The records reveal a schema whose subject has another name, or is in another registry.
     const framed = shown.find((each) => each[side]?.hasSchemaId)?.[side];
-    return framed ? { id: framed.schemaId, warning } : {};
+    // Among many 64-bit keys, a schema may decode a few by chance.
+    const hasNumbers = shown.some((each) => each[side]?.format === "integer");
+    return framed && !hasNumbers ? { id: framed.schemaId, warning } : {};
   };
   return { key: schemaOf("key"), value: schemaOf("value") };
 }
@@ -73,13 +76,29 @@ export function useContent(
   };
 }
 
-/** Asks for a confirmation if the `plain` sides, which have no schema id, may need one. */
-export function useSchemaConfirmation(
-  schemas: TopicSchemas,
-  { topic, plain }: { topic: string; plain: readonly Side[] },
-) {
-  const affected = plain.filter((side) => schemas[side].warning !== undefined);
-  const warning = [...new Set(affected.map((side) => schemas[side].warning))].join(" ");
+interface Written {
+  readonly topic: string;
+  /** The sides that have no schema id. */
+  readonly plain: readonly Side[];
+  /** The record, or null while it is being typed. */
+  readonly record: Input<"messages.misfits"> | null;
+}
+
+/** Asks for a confirmation if a record lacks the topic's schema, or has another. */
+export function useSchemaConfirmation(schemas: TopicSchemas, { topic, plain, record }: Written) {
+  const unchecked = sides.filter((side) => schemas[side].warning && !plain.includes(side));
+  const isKnown = schemas.key.warning !== stillLoading;
+  const needsCheck = unchecked.length > 0 && hasSchemaRegistry();
+  const input = needsCheck && isKnown ? record : null;
+  const { data: misfits, error } = useQuery("messages.misfits", input, { refreshMs: null });
+  const warningOf = (side: Side) => {
+    if (!unchecked.includes(side)) return schemas[side].warning;
+    if (error) return `The record cannot be compared with the topic's schema: ${error.message}`;
+    return misfits?.includes(side) && `The ${side} does not fit any version of ${topic}-${side}.`;
+  };
+  const isChecked = !needsCheck || misfits !== undefined || Boolean(error);
+  const affected = sides.filter((side) => warningOf(side));
+  const warning = [...new Set(affected.map(warningOf))].join(" ");
   // A confirmation applies only to the warning that the user has seen.
   const subject = `${topic} ${warning}`;
   const [confirmed, setConfirmed] = useState<string | null>(null);
@@ -91,7 +110,7 @@ export function useSchemaConfirmation(
   const notice = affected.length > 0 && (isOverdue || warning !== stillLoading) && (
     <Notice tone="warning">
       <p>{warning}</p>
-      <p>A record without it stops the consumers that expect it.</p>
+      <p>A record without the topic's schema stops the consumers that expect it.</p>
       <CheckboxField
         label="Write without the schema"
         value={confirmed === subject}
@@ -101,5 +120,7 @@ export function useSchemaConfirmation(
   );
   const isConfirmed = confirmed === subject;
   const flagOf = (side: Side) => isConfirmed && affected.includes(side) && "none";
-  return { notice, flagOf, isAllowed: affected.length === 0 || isConfirmed };
+  const unconfirmed = affected.length > 0 && !isConfirmed ? "Confirm the warning above." : null;
+  const unready = isChecked ? null : "The record has not been compared with the schema yet.";
+  return { notice, flagOf, obstacle: unconfirmed ?? unready };
 }

@@ -3,7 +3,7 @@ import { hasSchemaRegistry } from "../../client/features.ts";
 import type { Decoder, Encoding, RecordAddress } from "../../../api/messages/model.ts";
 import type { Input } from "../../client/calls.ts";
 import { setUrlParameters, urlParameter } from "../../routing/location.ts";
-import { parsePartitions } from "../../text/offsets.ts";
+import { parseInteger, parsePartitions, partitionsError } from "../../text/offsets.ts";
 
 export type PageInput = Input<"messages.page">;
 export type View = PageInput["view"];
@@ -48,13 +48,38 @@ function choiceOf<Value extends string>(name: string, labels: Record<Value, stri
 
 /** Returns a parameter as a whole number, or undefined if it is missing or malformed. */
 export function numberOf(name: string): number | undefined {
-  const text = urlParameter(name) ?? "";
-  return /^\d{1,15}$/.test(text) ? Number(text) : undefined;
+  return wholeNumberOf(urlParameter(name) ?? "");
 }
 
-/** Returns which records of the topic the URL selects, and how they are decoded. */
+function wholeNumberOf(text: string): number | undefined {
+  const number = parseInteger(text) ?? -1;
+  return number < 0 ? undefined : number;
+}
+
+/** Says what is wrong with the parameters of a selection, whether typed or in a link. */
+export function checkParameters(textOf: (name: string) => string | null) {
+  const check = (name: string, isValid: (text: string) => boolean, advice: string) =>
+    isValid(textOf(name) ?? "") ? null : advice;
+  const checkStart = (name: string, advice: string) =>
+    check(name, (text) => currentOrigin() !== name || wholeNumberOf(text) !== undefined, advice);
+  const checkChoice = (name: string, labels: object) => {
+    const advice = `Use one of ${Object.keys(labels).join(", ")}.`;
+    return check(name, (text) => text === "" || Object.hasOwn(labels, text), advice);
+  };
+  return {
+    partition: check("partition", (text) => parsePartitions(text) !== null, partitionsError),
+    offset: checkStart("offset", "Use a whole number such as 1000."),
+    time: checkStart("time", "Choose a complete date and time from 1970 on."),
+    from: checkChoice("from", originLabels),
+    keyAs: checkChoice("keyAs", encodingLabels),
+  };
+}
+
+/** Returns the selection that the list, the tail and the export share, and how it is decoded. */
 export function currentView(topic: string): View {
   const partitions = parsePartitions(urlParameter("partition") ?? "") ?? [];
+  const origin = currentOrigin();
+  const starts = { offset: numberOf("offset"), time: { timestampMs: numberOf("time") ?? 0 } };
   return {
     topic,
     partitions: partitions.length > 0 ? partitions : undefined,
@@ -65,6 +90,7 @@ export function currentView(topic: string): View {
     },
     search: urlParameter("search") ?? undefined,
     filter: urlParameter("filter") ?? undefined,
+    from: origin === "offset" || origin === "time" ? starts[origin] : undefined,
     key: currentKey(),
   };
 }
@@ -98,9 +124,7 @@ export function currentStart(): Start {
 
 /** Returns where the first page starts. */
 export function originStart(): Start {
-  const at = currentOrigin();
-  if (at === "offset") return { at, offset: numberOf("offset") ?? 0 };
-  return at === "time" ? { at, timestampMs: numberOf("time") ?? 0 } : { at };
+  return { at: currentOrigin() === "newest" ? "newest" : "oldest" };
 }
 
 /** Returns the record whose details are open. */
@@ -119,6 +143,8 @@ export function select(changes: Readonly<Record<string, string | null>>): void {
   const all = { before: null, after: null, ...Object.fromEntries(entries) };
   setUrlParameters(all, { replace: false });
 }
+
+export const withoutStart = { from: "oldest", offset: null, time: null };
 
 type DialogName = "produce" | "resend" | "edit" | "export" | "redrive" | "key" | "columns";
 
