@@ -30,6 +30,7 @@ function urlOf(view: View): string {
 /** What a page must say about the lists and counts that it cannot read. */
 const unknowns: Partial<Record<View, RegExp>> = {
   overview: /Brokers up\s+1 of 3.*Groups\s+Unknown.*The queues are unknown/s,
+  topicMessages: /missing.*Unknown\s+Pause/s,
   topics: /orders\s+Unknown/,
   topicPartitions: /Replication unknown.*Records\s+Unknown.*Size\s+Unknown/s,
   groups: /Some groups may be missing/,
@@ -142,7 +143,7 @@ describeConsole("data that is no longer live", { brokers: 3 }, (fixture) => {
         .poll(() => notice(page).innerText(), { ...patient, message: view })
         .toMatch(/no active controller, and brokers 2 and 3 are down.*\((just now|.* ago)\)/);
       expect({ view, claims: await findClaims(page) }).toEqual({ view, claims: [] });
-      expect(await textOf(page)).not.toMatch(/reachable at|Lost the connection/);
+      expect(await textOf(page)).not.toMatch(/Broker 1 did not|reachable at|Lost the connection/);
     };
     for (const [view, page] of pages) {
       await setHidden(page, false);

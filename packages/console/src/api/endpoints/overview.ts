@@ -23,10 +23,7 @@ export const overviewEndpoints = {
 
   /** The counts leave out the internal topics. */
   "overview.size": query(v.object({}), async (_, { admin }) => {
-    const [{ brokers, controllerId }, all] = await Promise.all([
-      readClusterState(admin),
-      admin.listTopics(),
-    ]);
+    const [{ brokers }, all] = await Promise.all([readClusterState(admin), admin.listTopics()]);
     const apps = appsAmong(all);
     const topics = all.filter(
       ({ name }) => !isInternalTopic(name) && !apps.some((app) => isNamedAfterApp(name, app)),
@@ -36,8 +33,6 @@ export const overviewEndpoints = {
       brokers: brokers.length,
       activeBrokers: active.length,
       bootstrap: active[0] === undefined ? null : formatEndpoint(active[0]),
-      /** Without an active controller, the counts come from metadata that may be old. */
-      isStale: controllerId === null && (await admin.isSordini()),
       topics: topics.length,
       partitions: topics.reduce((sum, { partitions }) => sum + partitions, 0),
     };

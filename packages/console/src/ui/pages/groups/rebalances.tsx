@@ -1,13 +1,6 @@
 import type { ClusterEvent } from "@sordini/client";
 import { useQuery } from "../../client/hooks.ts";
-import {
-  Card,
-  type Column,
-  EmptyState,
-  QueryView,
-  Table,
-  Warnings,
-} from "../../components/index.ts";
+import { Card, type Column, EmptyState, QueryView, Table } from "../../components/index.ts";
 import { formatDateTime } from "../../text/format.ts";
 
 /** Shows when and why a group has rebalanced. */
@@ -22,21 +15,17 @@ export function Rebalances({ group }: { group: string }) {
     <Card title="Rebalances" description="Why the group rebalanced, newest first." flush>
       <QueryView query={query}>
         {({ events, unreachableNodes }) => (
-          <>
-            <Warnings
-              sentences={unreachableNodes.map(
-                (id) => `Node ${id} is unreachable, so its events are missing.`,
-              )}
-            />
-            <Table
-              label="Rebalances"
-              rows={events}
-              columns={columns}
-              rowKey={(event) => events.indexOf(event)}
-              empty={empty}
-              wrap
-            />
-          </>
+          <Table
+            label="Rebalances"
+            rows={events}
+            columns={columns}
+            rowKey={(event) => events.indexOf(event)}
+            incomplete={unreachableNodes.map(
+              (id) => `Node ${id} is unreachable, so its events are missing.`,
+            )}
+            empty={empty}
+            wrap
+          />
         )}
       </QueryView>
     </Card>

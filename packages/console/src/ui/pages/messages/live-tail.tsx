@@ -2,6 +2,7 @@ import { Pause, Play, Radio } from "lucide-preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Row, TailUpdate } from "../../../api/messages/model.ts";
 import { useStream } from "../../client/hooks.ts";
+import { isLive } from "../../client/liveness.ts";
 import {
   Badge,
   Button,
@@ -136,7 +137,9 @@ function Activity({ tail, view, isOpen }: { tail: Tail; view: View; isOpen: bool
       ) : (
         <>
           <Badge tone="success">Live</Badge>
-          {seconds > 0 && <span>{formatRate(sumOf(timed, "newOffsets") / seconds)}</span>}
+          {seconds > 0 && isLive.value && (
+            <span>{formatRate(sumOf(timed, "newOffsets") / seconds)}</span>
+          )}
         </>
       )}
       {skipped > 0 && (

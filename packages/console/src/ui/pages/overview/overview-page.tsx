@@ -1,5 +1,6 @@
 import { cli, withInput } from "@sordini/base/commands";
 import { useQuery } from "../../client/hooks.ts";
+import { isLive } from "../../client/liveness.ts";
 import {
   Card,
   CodeBlock,
@@ -38,11 +39,10 @@ export function OverviewPage() {
     transactions.error?.isDisconnected === false
       ? [`Open transactions are unknown. ${transactions.error.message}`]
       : (transactions.data?.warnings ?? []);
-  const { activeBrokers, brokers, topics, partitions, bootstrap, isStale } = size.data ?? {};
+  const { activeBrokers, brokers, topics, partitions, bootstrap } = size.data ?? {};
   const brokersUp = brokers === undefined ? unknownValue : `${activeBrokers} of ${brokers}`;
   const groups =
     lag.error !== null || lag.data?.complete === false ? null : lag.data?.groups.length;
-  const age = isStale && "Last known";
   return (
     <Page title="Overview">
       <Health />
@@ -54,14 +54,14 @@ export function OverviewPage() {
           label="Brokers up"
           value={size.error ? <Unknown reason={size.error.message} /> : brokersUp}
         />
-        <Stat label="Topics" value={formatNumber(topics)} detail={age} />
-        <Stat label="Partitions" value={formatNumber(partitions)} detail={age} />
+        <Stat label="Topics" value={formatNumber(topics)} />
+        <Stat label="Partitions" value={formatNumber(partitions)} />
         <Stat label="Groups" value={groups === null ? <Unknown /> : formatNumber(groups)} />
       </Stats>
       {size.error && !size.error.isDisconnected && (
         <Notice tone="warning">Cannot count the brokers and topics. {size.error.message}</Notice>
       )}
-      {topics === 0 && !isStale && bootstrap && <FirstSteps bootstrap={bootstrap} />}
+      {topics === 0 && isLive.value && bootstrap && <FirstSteps bootstrap={bootstrap} />}
       <Traffic />
       <WorstLag query={lag} ranking={ranking} />
       <Apps query={apps} ranking={ranking} />
