@@ -403,7 +403,7 @@ function overloaded({ name }: LeaderReplica): Failure {
 }
 
 function unconfirmed({ name }: LeaderReplica): Failure {
-  const message = `The other replicas of ${name} did not confirm its leader, and may be down; retry`;
+  const message = `The other replicas of ${name} did not confirm its leader and may be down; retry`;
   return failure("COORDINATOR_NOT_AVAILABLE", message);
 }
 

@@ -51,7 +51,7 @@ export class Connections {
   readonly #peers = new Map<string, Peer>();
   /** The address that has responded most recently. */
   #reachable: string | null = null;
-  /** When a broker last reported that there is no active controller, if that is the latest report. */
+  /** When a broker reported that there is no active controller, if that is the latest report. */
   #lackedControllerAtMs = -Infinity;
   #isClosed = false;
 

@@ -27,6 +27,14 @@ function urlOf(view: View): string {
   return link<"overview">(view as "overview", { ...parameters[prefix ?? ""], ...live });
 }
 
+/** These pages stay visible, and show this text while the cluster is healthy. */
+const greenOn: Partial<Record<View, string>> = {
+  group: "Stable",
+  queue: "Live",
+  app: "Running",
+  topicMessages: "Live",
+};
+
 /** What a page must say about the lists and counts that it cannot read. */
 const unknowns: Partial<Record<View, RegExp>> = {
   overview: /Brokers up\s+1 of 3.*Groups\s+Unknown.*The queues are unknown/s,
@@ -80,6 +88,14 @@ const loaded = async (page: Page) => {
   await expect.poll(() => page.locator(".loading").count(), patient).toBe(0);
 };
 
+async function expectOutOfDate(view: View, page: Page): Promise<void> {
+  await expect
+    .poll(() => notice(page).innerText(), { ...patient, message: view })
+    .toMatch(/no active controller, and brokers 2 and 3 are down.*\((just now|.* ago)\)/);
+  expect({ view, claims: await findClaims(page) }).toEqual({ view, claims: [] });
+  expect(await textOf(page)).not.toMatch(/Broker 1 did not|reachable at|Lost the connection/);
+}
+
 describeConsole("data that is no longer live", { brokers: 3 }, (fixture) => {
   test("a tab that was hidden is out of date until its data has been replaced", async () => {
     const page = await fixture.open(link("brokers"));
@@ -119,12 +135,6 @@ describeConsole("data that is no longer live", { brokers: 3 }, (fixture) => {
 
     // The tabs are hidden while they wait, because their requests would exceed one user's limit.
     const pages = new Map<View, Page>();
-    const greenOn: Partial<Record<View, string>> = {
-      group: "Stable",
-      queue: "Live",
-      app: "Running",
-      topicMessages: "Live",
-    };
     for (const view of views) {
       const page = await fixture.open(urlOf(view));
       await loaded(page);
@@ -138,13 +148,6 @@ describeConsole("data that is no longer live", { brokers: 3 }, (fixture) => {
     }
 
     await Promise.all([2, 3].map((nodeId) => cluster.node(nodeId).kill()));
-    const expectOutOfDate = async (view: View, page: Page) => {
-      await expect
-        .poll(() => notice(page).innerText(), { ...patient, message: view })
-        .toMatch(/no active controller, and brokers 2 and 3 are down.*\((just now|.* ago)\)/);
-      expect({ view, claims: await findClaims(page) }).toEqual({ view, claims: [] });
-      expect(await textOf(page)).not.toMatch(/Broker 1 did not|reachable at|Lost the connection/);
-    };
     for (const [view, page] of pages) {
       await setHidden(page, false);
       await expectOutOfDate(view, page);
