@@ -153,6 +153,24 @@ describeConsole("single jobs and dead letters", { brokers: 1, secure: true }, (f
     await screenshot(page, "jobs-denied");
   });
 
+  test("a user without Write can remove dead jobs, but cannot retry all", async () => {
+    const topic = "refunds";
+    await createTopic(topic);
+    await using queue = fixture.client.queue(topic, { group: topic });
+    await queue.add({ value: "bad" });
+    void queue.run(() => Promise.reject(new NonRetriableError("No such account")));
+    await expect.poll(() => queue.counts(), { timeout: 60_000 }).toMatchObject({ dead: 1 });
+    const user = await fixture.cluster.security.createUser("remover", {
+      acls: [
+        { resourceType: "topic", resourceName: "*", operation: "read" },
+        { resourceType: "group", resourceName: topic, operation: "read" },
+      ],
+    });
+    const page = await fixture.open(`/ui/queues/${topic}?state=dead`, { user });
+    await button(page, /^Remove/).waitFor();
+    expect(await button(page, "Retry all").count()).toBe(0);
+  });
+
   test("a consumer's dead letter is resent to its original topic, also after an edit", async () => {
     const [orders, deadLetter] = [await createTopic("orders"), await createTopic("failed")];
     await using producer = fixture.client.producer();

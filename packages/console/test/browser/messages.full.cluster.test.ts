@@ -266,6 +266,23 @@ describeConsole("the Messages page", { settings }, (fixture) => {
     await expect.poll(() => read("mail")).toHaveLength(3);
   });
 
+  test("a redrive offers to skip only unmatched letters, with a command that runs", async () => {
+    await create("post", []);
+    await create("post-failed", [
+      { value: "hi", headers: { "sordini.dead-letter.topic": "post" } },
+    ]);
+    const page = await fixture.open("/ui/topics/post-failed?dialog=redrive");
+    const skip = page.getByLabel("Skip unmatched letters for good");
+    await field(page, "Send to").fill("post-failed");
+    await page.getByText("to itself").waitFor();
+    expect(await skip.count()).toBe(0);
+    await field(page, "Send to").fill("");
+    await skip.check();
+    await page.getByText("There are no new dead letters to send.").waitFor();
+    expect(await shell(await shownCommand(page))).toMatch(/skipped 1/i);
+    expect(await read("post")).toEqual([]);
+  });
+
   test("a live tail pauses, resumes, and says when it samples", async () => {
     await create("live", [flight(0)]);
     const page = await fixture.open("/ui/topics/live");
