@@ -92,8 +92,8 @@ export interface Admin
   createTopics(topics: readonly NewTopic[], options?: CreateTopicsOptions): Promise<CreatedTopic[]>;
   /**
    * Deletes topics and their records for good. Rejects with `TOPIC_DELETION_DISABLED` if
-   * `delete.topic.enable` is false, and with `INVALID_TOPIC_EXCEPTION` for an internal topic. With a
-   * `topicId`, a later topic of that name is kept, and the call rejects with `UNKNOWN_TOPIC_ID`.
+   * `delete.topic.enable` is false, and with `INVALID_TOPIC_EXCEPTION` for an internal topic.
+   * With a `topicId`, it keeps a later topic of that name, and rejects with `UNKNOWN_TOPIC_ID`.
    */
   deleteTopics(
     topics: readonly (string | Pick<TopicDescription, "name" | "topicId">)[],
