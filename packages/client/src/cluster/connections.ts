@@ -197,11 +197,12 @@ export class Connections {
   /** Without a quorum, a running broker waits for the dead ones, so it must not be blamed. */
   #explainTimeout(error: unknown): unknown {
     const ageMs = this.#runtime.clock.monotonicMs() - this.#lackedControllerAtMs;
-    const wasSent = error instanceof TimeoutError && !wasNotSent(error);
-    if (!wasSent || ageMs > 2 * this.#options.requestTimeoutMs) return error;
+    const isRecent = ageMs <= 2 * this.#options.requestTimeoutMs;
+    if (!(error instanceof TimeoutError && isRecent)) return error;
     const message =
       "The request timed out while the cluster had no active controller, so its quorum may be lost";
-    return new TimeoutError(message, { cause: error });
+    // The original cause tells the caller that the request was never sent.
+    return new TimeoutError(message, { cause: wasNotSent(error) ? error.cause : error });
   }
 
   /** Names the likely fix, and logs an unreachable address once per outage. */

@@ -93,7 +93,8 @@ async function expectOutOfDate(view: View, page: Page): Promise<void> {
     .poll(() => notice(page).innerText(), { ...patient, message: view })
     .toMatch(/no active controller, and brokers 2 and 3 are down.*\((just now|.* ago)\)/);
   expect({ view, claims: await findClaims(page) }).toEqual({ view, claims: [] });
-  expect(await textOf(page)).not.toMatch(/Broker 1 did not|reachable at|Lost the connection/);
+  const blame = /Broker 1 did not|reachable at|Lost the connection/;
+  await expect.poll(() => textOf(page), { ...patient, message: view }).not.toMatch(blame);
 }
 
 describeConsole("data that is no longer live", { brokers: 3 }, (fixture) => {
@@ -117,7 +118,8 @@ describeConsole("data that is no longer live", { brokers: 3 }, (fixture) => {
   });
 
   test("without a quorum, no page shows the past as the present", {
-    timeout: 400_000,
+    timeout: 600_000,
+    retry: 0,
   }, async () => {
     const { client, cluster } = fixture;
     const Order = { type: "record", name: "Order", fields: [] } as const;

@@ -14,7 +14,8 @@ export function useQuorumWatch(): void {
     const earlier = lostQuorum.peek();
     const atMs = earlier?.atMs ?? Date.now();
     lostQuorum.value = isLost ? { atMs, cause: describeLoss(down) } : null;
-    if (earlier !== null && !isLost) refreshAll();
+    // Earlier results and errors do not reflect the change.
+    if ((earlier !== null) !== isLost) refreshAll();
   }, [isLost, down.join()]);
 }
 
