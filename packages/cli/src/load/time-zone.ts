@@ -6,7 +6,7 @@ import { cachedDaysMax, type Time } from "./times.ts";
 
 const dayMs = 86_400_000;
 
-/** Gives times without an offset that of a zone. */
+/** Finds the offset of a local time in one time zone. */
 export class TimeZone {
   readonly name: string | undefined;
   readonly #choice: LoadOptions["clockChange"];

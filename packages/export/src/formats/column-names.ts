@@ -35,7 +35,7 @@ export function columnNameOf(field: string, at: { version: 1 | 2; isNested: bool
   return name.startsWith("_") ? `field${name}` : `field_${name}`;
 }
 
-/** Returns the name of the struct for a side's messages of another subject, or of another type. */
+/** Names the struct column for keys or values with an unusual subject or message type. */
 export function structNameOf(parts: readonly string[], version: 1 | 2): string {
   return version === 1 ? `_${parts.join(":")}` : plainNameOf(`_${parts.join("__")}`);
 }
