@@ -47,7 +47,7 @@ With \`--command-config\`, these keys of Kafka's clients apply: \`bootstrap.serv
 \`security.protocol\`, \`ssl.truststore.*\`, \`ssl.keystore.*\`, \`ssl.key.password\`,
 \`ssl.endpoint.identification.algorithm\`, \`sasl.mechanism\` and \`sasl.jaas.config\`.
 If neither the file, \`--bootstrap\` nor \`SORDINI_BOOTSTRAP\` names brokers, the selected profile
-applies, and the file overrides its settings.
+applies, and the file overrides the settings that it names, but turns off neither TLS nor the login.
 `;
 
 const habitsIntro = `## Spellings from other tools

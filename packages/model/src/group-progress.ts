@@ -29,7 +29,7 @@ export interface GroupProblem {
   readonly partition: number;
   /**
    * - "stalled": a member has had a record to handle for a minute, and has made no progress.
-   * - "neverCommitted": a member reads the partition, which has records but no committed offset.
+   * - "neverCommitted": a member reads the topic, in which the group has no committed offset.
    * - "waitingKeys": with `orderBy: "key"`, some keys wait while the others continue.
    * - "beyondEnd": the committed offset is beyond the end, for example after a restore.
    * - "deleted": records were deleted before the group had committed them.
@@ -78,9 +78,13 @@ export function findProblems(
   readings: readonly LagReading[] = [],
 ): GroupProblem[] {
   const isStill = hasStoodStill(readings);
+  // A consumer that starts at the end commits nothing in a quiet partition, which is no alarm.
+  const committedTopics = new Set(
+    partitions.filter(({ offset }) => offset !== null).map(({ topic }) => topic),
+  );
   return partitions
     .flatMap((each) => [
-      ...unfinishedIn(each, kindOf(each, isStill)),
+      ...unfinishedIn(each, kindOf(each, { isStill, hasCommits: committedTopics.has(each.topic) })),
       ...deletedIn(each),
       ...beyondEndIn(each),
     ])
@@ -125,11 +129,14 @@ function isOld(ageMs: number | null): boolean {
   return ageMs !== null && ageMs >= stalledFromMs;
 }
 
-function kindOf(progress: PartitionProgress, isStill: boolean) {
+function kindOf(
+  progress: PartitionProgress,
+  { isStill, hasCommits }: { isStill: boolean; hasCommits: boolean },
+) {
   const { offset, isAssigned, lag, commitAgeMs, waitingKeys = 0 } = progress;
   if (offset === null) {
     if (isCaughtUp(progress)) return null;
-    return isAssigned && lag !== null ? "neverCommitted" : "uncommitted";
+    return isAssigned && !hasCommits && lag !== null ? "neverCommitted" : "uncommitted";
   }
   // While keys wait, the others make progress without changing the lag.
   const isStopped = isOld(commitAgeMs) || (isStill && waitingKeys === 0);
@@ -237,7 +244,7 @@ export function explainProblem(problem: GroupProblem): string {
     kind === "stalled" && `${name} is stalled at offset ${next}.`,
     kind === "noConsumer" && `${name} has ${records} from offset ${next}, and no member reads it.`,
     kind === "neverCommitted" &&
-      `${name} has ${records}, but the group has never committed an offset in this partition.`,
+      `${name} has ${records}, but the group has never committed an offset in this topic.`,
     kind === "neverCommitted" &&
       transaction === undefined &&
       "Its consumer may hang on its first record, or may have started at the end.",

@@ -55,9 +55,9 @@ test.each<[Partial<PartitionProgress>, string[]]>([
   expect(problems.map((each) => each.kind + (needsAttention(each) ? "!" : ""))).toEqual(expected);
 });
 
-test("a member may hang on the first record of one partition, and commit in the others", () => {
+test("a partition without a commit is no alarm if the group commits in the topic", () => {
   const problems = findProblems([healthy, { ...healthy, ...noCommit, partition: 1 }]);
-  expect(problems).toMatchObject([{ kind: "neverCommitted", partition: 1, offset: 0, count: 10 }]);
+  expect(problems).toMatchObject([{ kind: "uncommitted", partition: 1, offset: 0, count: 10 }]);
 });
 
 test("commits that leave the lag unchanged for a minute are no progress", () => {

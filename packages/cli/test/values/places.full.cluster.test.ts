@@ -226,10 +226,13 @@ test("the SDK reads what the console has sent", async () => {
   const outcomes = new Outcomes();
   for (const { rows, writer } of suites) {
     const schemaId = await schemaIdOf(writer);
+    const topic = at(writer).name;
+    const [described] = await client.admin().describeTopics([topic]);
+    const target = { topics: [{ topic, topicId: described?.topicId }] };
     for (const row of rows) {
       const value = { encoding: schemaId ? "schema" : "json", text: textOf(row), schemaId };
       const draft = { key: { encoding: "text", text: row.key }, value, headers: [] };
-      await outcomes.send([row], () => callConsole("produce", { topic: at(writer).name, draft }));
+      await outcomes.send([row], () => callConsole("produce", { topic, target, draft }));
     }
   }
   expect((await consume(outcomes, ({ reader }) => at(reader))).faults(typedRows)).toEqual([]);

@@ -83,7 +83,10 @@ export async function summarizeGroups(
 function timeLagOf(backlogs: readonly Backlog[], problems: readonly GroupProblem[]): number | null {
   const agesMs = [
     ...backlogs.map(({ lagMs }) => lagMs),
-    ...problems.filter(({ kind }) => kind === "neverCommitted").map(({ ageMs }) => ageMs),
+    ...problems
+      // A partition that no member reads has no age.
+      .filter(({ kind, ageMs }) => kind === "neverCommitted" || (kind === "uncommitted" && ageMs))
+      .map(({ ageMs }) => ageMs),
   ];
   const oldestMs = agesMs.length === 0 ? null : maxOf(agesMs);
   return oldestMs === 0 && isLagPartial(problems) ? null : oldestMs;

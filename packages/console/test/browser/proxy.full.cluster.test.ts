@@ -68,12 +68,12 @@ describeBrowser("nodes behind a proxy", (open) => {
     await page.getByRole("cell", { name: "before the failure" }).waitFor();
 
     await cluster.node(1).kill();
-    await page.locator(".connection-banner").waitFor();
+    await page.locator(".out-of-date").waitFor();
     await producer.send("orders", { value: "during the failure" });
     nodeId = 2;
     await logIn(page, cluster.security.admin);
     await page.getByRole("cell", { name: "during the failure" }).waitFor();
     expect(await page.getByRole("cell", { name: "before the failure" }).count()).toBe(1);
-    expect(await page.locator(".connection-banner").count()).toBe(0);
+    await page.locator(".out-of-date").waitFor({ state: "detached" });
   });
 });

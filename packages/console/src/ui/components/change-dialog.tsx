@@ -124,8 +124,10 @@ function useRequest<Name extends ChangeName>(
   typedName: string,
 ): Input<Name> | string {
   // The dialog keeps the first identity, so that it never turns to a later target of that name.
-  const first = useRef<unknown>(undefined);
-  first.current ??= target?.data;
+  // A part that was null, like the offsets of a group with members, is kept once it is known.
+  const first = useRef<Record<string, unknown>>(undefined);
+  for (const [part, value] of Object.entries(target?.data ?? {}))
+    (first.current ??= {})[part] ??= value;
   if (target && !first.current) return target.error?.message ?? "Waiting for the cluster.";
   if (typeof input === "string") return input;
   if (confirmName && typedName !== confirmName.trim()) return "Type the name exactly as shown.";

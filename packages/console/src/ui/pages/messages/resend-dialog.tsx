@@ -48,7 +48,7 @@ export function ResendDialog(
       title={letter ? "Resend the dead letter" : "Resend the record"}
       action="Resend"
       endpoint="messages.resend"
-      target={useTarget([(letter ?? source).topic])}
+      target={useOriginTarget((letter ?? source).topic, source.topic)}
       input={confirmation.obstacle ?? (isReady ? input : "Resolve the warning above.")}
       // No command sends a single copy to one group.
       command={recipient === null ? command : []}
@@ -116,4 +116,10 @@ function LetterExplanation({ group, isRefused }: { group: string | null; isRefus
       The dead letter stays, so a later redrive can send it again.
     </p>
   );
+}
+
+/** A letter can go to another topic, even if the one that it came from is deleted or hidden. */
+function useOriginTarget(originTopic: string, shownTopic: string) {
+  const [origin, shown] = [useTarget([originTopic]), useTarget([shownTopic])];
+  return origin.error?.status === 403 || origin.error?.status === 404 ? shown : origin;
 }
