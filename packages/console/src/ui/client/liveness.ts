@@ -50,3 +50,14 @@ export const outOfDateSinceMs = computed(() => {
 });
 
 export const isLive = computed(() => outOfDateSinceMs.value === null);
+
+/** When this tab's latest change ended. */
+export const changedAtMs = signal(0);
+const catchUpMs = 5000;
+
+/** Whether the page is still loading the result of that change. */
+export const isCatchingUp = computed(
+  () =>
+    nowMs.value < changedAtMs.value + catchUpMs &&
+    readings.value.some(({ receivedAtMs }) => receivedAtMs < changedAtMs.value),
+);

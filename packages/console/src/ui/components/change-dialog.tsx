@@ -6,6 +6,7 @@ import type { Targeted } from "../../api/targets.ts";
 import type { ChangeName, Input, Output } from "../client/calls.ts";
 import { type Query, runChange } from "../client/hooks.ts";
 import type { ApiError } from "../client/http.ts";
+import { changedAtMs, isCatchingUp } from "../client/liveness.ts";
 import { Button } from "./button.tsx";
 import { CodeBlock } from "./code.tsx";
 import { Dialog } from "./dialog.tsx";
@@ -126,6 +127,10 @@ function useRequest<Name extends ChangeName>(
   // The dialog keeps the first identity, so that it never turns to a later target of that name.
   // A part that was null, like the offsets of a group with members, is kept once it is known.
   const first = useRef<Record<string, unknown>>(undefined);
+  // A dialog that opens right after the user's own change takes the identity that results from it.
+  const isEarly = useRef(true);
+  if (isEarly.current) first.current = undefined;
+  isEarly.current &&= isCatchingUp.value;
   for (const [part, value] of Object.entries(target?.data ?? {}))
     (first.current ??= {})[part] ??= value;
   if (target && !first.current) return target.error?.message ?? "Waiting for the cluster.";
@@ -151,6 +156,7 @@ function useSubmission<Name extends ChangeName>(props: ChangeDialogProps<Name>) 
     setRunning(true);
     setError(null);
     const result = await runChange(endpoint, input);
+    changedAtMs.value = Date.now();
     setRunning(false);
     if ("error" in result) {
       if (isClosed.current || !isShown.current) toast(result.error.message, "danger");
