@@ -61,6 +61,8 @@ describeConsole("the overview of stuck work", { brokers: 2 }, (fixture) => {
       route.fulfill({ status: 500, json }),
     );
     await page.getByRole("heading", { name: "The cluster's health is unknown" }).waitFor();
+    await page.locator(".out-of-date").getByText("It broke.").waitFor();
+    await page.reload();
     await page.locator(".card", { hasText: "All apps" }).getByText("It broke.").waitFor();
   });
 
