@@ -1,10 +1,9 @@
 import { assert } from "@sordini/base";
 import type { Chance } from "@sordini/toolkit/chance";
 import type { SystemFault } from "../disks/system-faults.ts";
+import { clockErrorDays, clockErrors } from "./clock-errors.ts";
 import { type FaultKind, FaultMissed, waitForEffect } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";
-
-const clockErrorDays = 30;
 
 export const hungDisk = degradedNode({
   name: "hung-disk",
@@ -30,12 +29,6 @@ export const wrongClock = degradedNode({
   },
 });
 
-/** Corrects a recent timestamp, which a node may have taken under `wrong-clock`. */
-export function withoutClockError(timeMs: number): number {
-  const errorMs = clockErrorDays * 86_400_000;
-  return timeMs - Math.round((timeMs - Date.now()) / errorMs) * errorMs;
-}
-
 interface DegradedNodeOptions extends Pick<FaultKind, "name" | "description"> {
   readonly draw: (chance: Chance) => SystemFault & { readonly text: string };
 }
@@ -54,17 +47,20 @@ function degradedNode({ name, description, draw }: DegradedNodeOptions): FaultKi
       const { nodeId, chosenAs } = pickVictim(context, chance);
       const node = context.cluster.node(nodeId);
       const fault = draw(chance);
+      let endClockError: (() => void) | undefined;
       return {
         text: `${fault.text} of node ${nodeId} (${chosenAs})`,
         nodeIds: [nodeId],
         affected: affectedBy([nodeId], context.partitions),
         inject() {
+          if (fault.clockOffsetSeconds) endClockError = clockErrors.begin();
           system.begin(node, fault);
           return Promise.resolve();
         },
         async heal() {
           const count = await waitForEffect(0, () => system.affectedCalls(node));
           system.end(node);
+          endClockError?.();
           if (count === 0) throw new FaultMissed(`no system call of node ${nodeId} was affected`);
           return `${count} system calls were affected`;
         },

@@ -4,7 +4,7 @@
 import type { Client } from "@sordini/client";
 import { decodeRecord } from "@sordini/coordinators";
 import { ClusterView } from "../../cluster/cluster-view.ts";
-import { withoutClockError } from "../../faults/degraded-node.ts";
+import { clockErrors } from "../../faults/clock-errors.ts";
 import type { StoredCommit } from "./events.ts";
 
 const offsetsTopic = "__consumer_offsets";
@@ -26,7 +26,7 @@ export async function readCommits(client: Client): Promise<readonly StoredCommit
     if (record.kind !== "offsetCommit") continue;
     // A tombstone counts as offset 0, because it makes the group start over.
     const { offset = 0, commitTimestamp } = record.value ?? {};
-    const atMs = commitTimestamp === undefined ? 0 : withoutClockError(commitTimestamp);
+    const atMs = commitTimestamp === undefined ? 0 : clockErrors.latestTimeOf(commitTimestamp);
     commits.push({ partition: record.key.partition, offset, atMs });
   }
   return commits;
