@@ -27,7 +27,7 @@ export interface Driver {
   /** Returns a function that sends records and waits for their acknowledgements. */
   produce(): Promise<(views: readonly PageView[]) => Promise<unknown>>;
   /** Reads the topic from its start in a new group. */
-  consume(handle: (key: string | null, view: PageView | null) => void): Promise<void>;
+  consume(handle: (key: string | null, value: unknown) => void): Promise<void>;
 }
 
 export const drivers: Readonly<Record<ClientName, (target: Target) => Driver>> = {
@@ -44,23 +44,40 @@ function recordOf<Value>({ user }: PageView, value: Value) {
   return { key: user, value, headers: { source: "web" } };
 }
 
-function sordini({ bootstrap, topic: name, module }: Target): Driver {
+/** Returns what a program with this kind of value passes to its client, besides JSON. */
+function plainOf(kind: "strings" | "bytes"): (view: PageView) => string | Buffer {
+  const buffers = new Map<string, Buffer>();
+  if (kind === "strings") return ({ note }) => note;
+  return ({ note }) => buffers.getOrInsertComputed(note, () => Buffer.from(note));
+}
+
+function sordini({ bootstrap, topic: name, module, value, codec, api }: Target): Driver {
   const { Client, json, string } = load(module) as typeof Sdk;
   const client = new Client({ bootstrap });
-  const topic = { name, key: string, value: json<PageView>() };
+  const serdes = { json: { value: json() }, strings: { value: string }, bytes: {} };
+  const topic = { name, key: string, ...(serdes[value] as { value: Sdk.Serde<unknown> }) };
+  const valueOf = value === "json" ? (view: PageView) => view : plainOf(value);
   return {
     async produce() {
-      const producer = client.producer();
+      const producer = client.producer(codec === "none" ? {} : { compression: codec });
       return (views) => {
-        const records = views.map((view) => recordOf(view, view));
+        const records = views.map((view) => recordOf(view, valueOf(view)));
         const [first] = records;
         if (first !== undefined && records.length === 1) return producer.send(topic, first);
         return producer.sendMany(topic, records);
       };
     },
     async consume(handle) {
-      const consumer = client.consumer({ group, from: "earliest" });
-      await consumer.run(topic, async ({ key, value }) => handle(key, value));
+      const options = { group, from: "earliest" } as const;
+      if (api === "loop") {
+        const consumer = client.consumer({ ...options, autoCommitMs: 5_000 });
+        for await (const each of consumer.subscribe(topic)) handle(each.key, each.value);
+      } else if (api === "batches") {
+        await client.consumer(options).runBatches(topic, async ({ records }) => {
+          for (const each of records) handle(each.key, each.value);
+        });
+      } else
+        await client.consumer(options).run(topic, async (each) => handle(each.key, each.value));
     },
   };
 }
@@ -117,16 +134,25 @@ function kafkajsStyle(
   };
 }
 
-function platformatic({ bootstrap, topic, module, isTuned }: Target): Driver {
+function platformatic({ bootstrap, topic, module, isTuned, value: kind, codec }: Target): Driver {
   const library = load(module) as typeof Platformatic;
-  const { stringSerializers: serializers, stringDeserializers: deserializers } = library;
+  const raw = kind === "bytes" && { value: (bytes: unknown) => bytes as never };
+  const serializers = { ...library.stringSerializers, ...raw };
+  const deserializers = { ...library.stringDeserializers, ...raw };
+  const valueOf = kind === "json" ? JSON.stringify : plainOf(kind);
+  const parse = kind === "json" ? JSON.parse : (value: string) => value;
   const options = { clientId: "bench", bootstrapBrokers: [bootstrap] };
   const messageOf = (view: PageView) => {
-    return { topic, key: view.user, value: JSON.stringify(view), headers: { source: "web" } };
+    return { topic, key: view.user, value: valueOf(view) as string, headers: { source: "web" } };
   };
   return {
     async produce() {
-      const producer = new library.Producer({ ...options, idempotent: true, serializers });
+      const producer = new library.Producer({
+        ...options,
+        idempotent: true,
+        serializers,
+        compression: codec,
+      });
       if (!isTuned) return (views) => producer.send({ messages: views.map(messageOf) });
       // Only its stream batches the records of several callers. This is the stream's best case,
       // because a batch is full as soon as every handler waits. The reports arrive in order.
@@ -146,8 +172,8 @@ function platformatic({ bootstrap, topic, module, isTuned }: Target): Driver {
     async consume(handle) {
       const consumer = new library.Consumer({ ...options, groupId: group, deserializers });
       const stream = await consumer.consume({ topics: [topic], mode: "earliest" });
-      if (isTuned) stream.on("data", ({ key, value }) => handle(key, JSON.parse(value)));
-      else for await (const { key, value } of stream) handle(key, JSON.parse(value));
+      if (isTuned) stream.on("data", ({ key, value }) => handle(key, parse(value)));
+      else for await (const { key, value } of stream) handle(key, parse(value));
     },
   };
 }

@@ -9,12 +9,41 @@ export const workloads = {
 
 export type Workload = keyof typeof workloads;
 
-export const chunkRecords = 500;
+/** What a program sends or reads, and through which of the SDK's interfaces it consumes. */
+export interface Variant {
+  readonly value: "json" | "strings" | "bytes";
+  readonly isLarge: boolean;
+  readonly codec: "none" | "lz4" | "snappy" | "zstd" | "gzip";
+  readonly api: "run" | "loop" | "batches";
+}
+
+export const usual: Variant = { value: "json", isLarge: false, codec: "none", api: "run" };
+
+const codecs = ["lz4", "snappy", "zstd", "gzip"] as const;
+const contents: Record<string, Partial<Variant>> = {
+  strings: { value: "strings" },
+  bytes: { value: "bytes" },
+  ...Object.fromEntries(codecs.map((codec) => [codec, { codec }])),
+  large: { isLarge: true },
+  ...Object.fromEntries(codecs.map((codec) => [`large-${codec}`, { codec, isLarge: true }])),
+};
+
+/** By the end of their names, the rows that differ from a workload's usual one. */
+export const variants: Partial<Record<Workload, Record<string, Partial<Variant>>>> = {
+  consume: { loop: { api: "loop" }, batches: { api: "batches" }, ...contents },
+  chunks: contents,
+};
+
+/** Platformatic sends a call as one request, which must fit the broker's limit. */
+export function chunkRecordsOf({ isLarge }: Variant): number {
+  return isLarge ? 50 : 500;
+}
+
 export const handlerCount = 64;
 
 export type ClientName = "sordini" | "kafkajs" | "confluent" | "platformatic";
 
-export interface Program {
+export interface Program extends Variant {
   readonly workload: Workload;
   readonly client: ClientName;
   readonly isTuned: boolean;

@@ -16,6 +16,7 @@ import { warmUpOf } from "../brokers/load-row.ts";
 import { bulk, manyWaiting, steady } from "../brokers/writes.ts";
 import type { Target } from "./drivers.ts";
 import { type ClientName, tunable, tunedSuffix, type Workload, workloads } from "./programs.ts";
+import { usual, type Variant, variants } from "./programs.ts";
 import type { Usage } from "./worker.ts";
 
 interface Library {
@@ -33,19 +34,29 @@ interface Turn extends Usage {
 
 const confluent = { name: "@confluentinc/kafka-javascript", version: "1.11.1" };
 /** Consuming costs less than sending, so the input is what the SDK sends in this many runs. */
-const inputRuns = 2.5;
+const inputRunsOf = ({ codec }: Variant): number => (codec === "none" ? 4 : 10);
 /** Each program is a new process, whose own code must be compiled first. */
 const leadInFactor = 2;
 
-export const clientRows: readonly Row[] = Object.entries(workloads).map(
-  ([workload, { title }]) => ({
-    name: `clients-${workload}`,
-    title,
-    groups: ["clients"],
+export const clientRows: readonly Row[] = (Object.keys(workloads) as Workload[]).flatMap(
+  (workload) => [
+    rowOf(workload, null),
+    ...Object.keys(variants[workload] ?? {}).map((name) => rowOf(workload, name)),
+  ],
+);
+
+/** A variant runs only beside Platformatic, which is the fastest peer and has every codec. */
+function rowOf(workload: Workload, variantName: string | null): Row {
+  const { title } = workloads[workload];
+  const isUsual = variantName === null;
+  const variant = isUsual ? usual : { ...usual, ...variants[workload]?.[variantName] };
+  return {
+    name: isUsual ? `clients-${workload}` : `clients-${workload}-${variantName}`,
+    title: isUsual ? title : `${title}: ${variantName}`,
+    groups: [isUsual ? "clients" : "client-variants"],
     needs: ["go"],
     peers: {
-      kafkajs: manifest.dependencies.kafkajs,
-      Confluent: confluent.version,
+      ...(isUsual && { kafkajs: manifest.dependencies.kafkajs, Confluent: confluent.version }),
       Platformatic: manifest.dependencies["@platformatic/kafka"],
     },
     metrics: {
@@ -55,34 +66,36 @@ export const clientRows: readonly Row[] = Object.entries(workloads).map(
     },
     warmUps: [bulk, manyWaiting, steady].map(warmUpOf),
     seconds({ versions, settings }) {
-      const peerRuns = workload === "consume" ? 6 + inputRuns : 4.3;
+      const [consumers, producers] = isUsual ? [6, 4.3] : [2, 1];
+      const peerRuns = workload === "consume" ? consumers + inputRunsOf(variant) : producers;
       return (
         (versions.length + peerRuns) *
         (1 + leadInFactor * settings.leadInSeconds + settings.seconds)
       );
     },
-    measure: (bench) => measure(workload as Workload, bench),
-  }),
-);
+    measure: (bench) => measure(workload, variant, bench),
+  };
+}
 
 /** The broker is Kafka's if there is one, so that it favors no client. */
-async function measure(workload: Workload, bench: Bench) {
+async function measure(workload: Workload, variant: Variant, bench: Bench) {
   const { clusters } = bench;
   const leadInSeconds = leadInFactor * bench.settings.leadInSeconds;
   const settings = { ...bench.settings, leadInSeconds };
   const clusterOf = (wanted: string) => clusters.find(({ side }) => side === wanted);
   const cluster = (clusterOf(kafka.side) ?? clusterOf(ownSide)) as Cluster;
-  const libraries = await librariesOf(bench);
+  const libraries = await librariesOf(bench, variant);
   await using stack = new AsyncDisposableStack();
   const layout = { partitions: 6, replicas: [cluster.nodes[0].nodeId], staysEmpty: true };
   const { name: topic } = stack.use(await createTopic(cluster, layout));
-  const target = { bootstrap: cluster.bootstrap.split(",")[0] as string, topic, isTuned: false };
+  const bootstrap = cluster.bootstrap.split(",")[0] as string;
+  const target = { bootstrap, topic, isTuned: false, ...variant };
   let inputRecords = Infinity;
   if (workload === "consume") {
     const sdk = libraries.find(({ side }) => side === ownSide) as Library;
     await using filler = await start(ownSide, { ...target, ...sdk, workload: "chunks" });
     const runSeconds = 0.5 + settings.leadInSeconds + settings.seconds;
-    inputRecords = (await filler.turn(inputRuns * runSeconds)).records;
+    inputRecords = (await filler.turn(inputRunsOf(variant) * runSeconds)).records;
     // The kernel would otherwise write the input to the disk during a turn.
     await run("sync", ["--file-system", cluster.nodes[0].dataDirectory]);
   }
@@ -137,7 +150,7 @@ function figuresOf(turns: readonly Turn[]): Figures {
   };
 }
 
-async function librariesOf({ versions }: Bench): Promise<readonly Library[]> {
+async function librariesOf({ versions }: Bench, variant: Variant): Promise<readonly Library[]> {
   const libraries: Library[] = [];
   for (const version of versions) {
     libraries.push({
@@ -146,10 +159,12 @@ async function librariesOf({ versions }: Bench): Promise<readonly Library[]> {
       module: (await version.programs()).sdk,
     });
   }
+  if (variant === usual) {
+    libraries.push({ side: "kafkajs", client: "kafkajs", module: "kafkajs" });
+    libraries.push(...(await installConfluent()));
+  }
   return [
     ...libraries,
-    { side: "kafkajs", client: "kafkajs", module: "kafkajs" },
-    ...(await installConfluent()),
     { side: "Platformatic", client: "platformatic", module: "@platformatic/kafka" },
   ];
 }

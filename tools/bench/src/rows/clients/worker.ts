@@ -3,9 +3,10 @@
 // the previous one. The runner pauses the process between turns.
 
 import { createInterface } from "node:readline";
+import { Prng, randomBelow } from "@sordini/base";
 import { memoryMbOf, ownCpuSeconds } from "../../measuring/processes.ts";
 import { drivers, type PageView, type Target } from "./drivers.ts";
-import { chunkRecords, handlerCount } from "./programs.ts";
+import { chunkRecordsOf, handlerCount } from "./programs.ts";
 
 export interface Usage {
   readonly records: number;
@@ -15,7 +16,6 @@ export interface Usage {
   readonly peakMb: number;
 }
 
-const note = "x".repeat(200);
 let nextId = 0;
 let doneCount = 0;
 let previous = { doneCount, cpuSeconds: 0 };
@@ -26,17 +26,19 @@ const job = await new Promise<Target>((resolve) => {
 });
 lines.on("line", respond);
 const driver = drivers[job.client](job);
+const notes = job.isLarge ? proseOf(10_000) : ["x".repeat(200)];
 
 if (job.workload === "consume") {
-  await driver.consume((key, view) => {
-    if (key !== view?.user) throw new Error(`The record with key ${key} has the wrong value`);
+  await driver.consume((key, value) => {
+    const isRight = job.value === "json" ? key === (value as PageView).user : Boolean(key && value);
+    if (!isRight) throw new Error(`The record with key ${key} has the wrong value`);
     if (doneCount++ === 0) respond();
   });
 } else {
   const send = await driver.produce();
   await send([nextView()]);
   respond();
-  const length = job.workload === "chunks" ? chunkRecords : 1;
+  const length = job.workload === "chunks" ? chunkRecordsOf(job) : 1;
   const keepSending = async (): Promise<void> => {
     for (;;) {
       await send(Array.from({ length }, nextView));
@@ -47,9 +49,18 @@ if (job.workload === "consume") {
   await Promise.all(Array.from({ length: senders }, keepSending));
 }
 
-/** Returns a page view whose JSON has about 280 bytes. */
+/** Returns texts of random words, which compress to about half, and do not repeat in a batch. */
+function proseOf(length: number): string[] {
+  const random = new Prng(1);
+  const words = Array.from({ length: 2_000 }, () => randomBelow(random, 2 ** 30).toString(36));
+  const pick = () => words[randomBelow(random, words.length)];
+  return Array.from({ length: 256 }, () => Array.from({ length: length / 7 }, pick).join(" "));
+}
+
+/** Returns a page view whose JSON has about 280 bytes, or 10 kB. */
 function nextView(): PageView {
   const id = nextId++;
+  const note = notes[id % notes.length] as string;
   return { id, user: `user-${id % 5000}`, path: `/products/${id % 977}`, cents: id % 9999, note };
 }
 
