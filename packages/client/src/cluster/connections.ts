@@ -62,16 +62,15 @@ export class Connections {
   }
 
   /** Sends one request on a pooled connection, once. Rejects like `BrokerConnection.request`. */
-  async request<A extends Api>(address: Address, request: Request<A>): Promise<Response<A>> {
+  request<A extends Api>(address: Address, request: Request<A>): Promise<Response<A>> {
     const { metadataPool, pool } = this.#peerAt(address);
-    try {
-      const isMetadata = request.api.key === apis.metadata.key;
-      const response = await (isMetadata ? metadataPool : pool).request(request);
+    const { key } = request.api;
+    const pending = (key === apis.metadata.key ? metadataPool : pool).request(request);
+    if (key !== apis.metadata.key && key !== apis.describeCluster.key) return pending;
+    return pending.then((response) => {
       this.#noteController(request.api, response);
       return response;
-    } catch (error) {
-      throw this.#explainTimeout(error);
-    }
+    });
   }
 
   /**
@@ -157,7 +156,8 @@ export class Connections {
     if (known !== undefined) return known;
     const runtime = this.#runtime;
     const target = targetOf(runtime, address);
-    const poolOptions = { runtime, target, open: () => this.open(address) };
+    const explain = <Thrown>(error: Thrown) => this.#explainTimeout(error);
+    const poolOptions = { runtime, target, open: () => this.open(address), explain };
     const peer: Peer = {
       target,
       open: new Set(),
@@ -182,20 +182,18 @@ export class Connections {
     peer.suspectsLogin = false;
   }
 
+  /** Other clusters name an arbitrary broker as the controller, or none. */
   #noteController({ key }: Api, response: unknown): void {
-    let controllerId: number | undefined;
-    if (key === apis.metadata.key) {
-      controllerId = (response as Response<typeof apis.metadata>).activeControllerId;
-    } else if (key === apis.describeCluster.key) {
-      const described = response as Response<typeof apis.describeCluster>;
-      if (described.errorCode === 0) controllerId = described.controllerId;
-    }
-    if (controllerId === undefined) return;
+    const described = response as Response<typeof apis.describeCluster>;
+    const { activeControllerId } = response as Response<typeof apis.metadata>;
+    const controllerId = key === apis.metadata.key ? activeControllerId : described.controllerId;
+    if (!this.latestCapabilities?.isSordini || described.errorCode || controllerId === undefined)
+      return;
     this.#lackedControllerAtMs = controllerId < 0 ? this.#runtime.clock.monotonicMs() : -Infinity;
   }
 
   /** Without a quorum, a running broker waits for the dead ones, so it must not be blamed. */
-  #explainTimeout(error: unknown): unknown {
+  #explainTimeout<Thrown>(error: Thrown): Thrown | TimeoutError {
     const ageMs = this.#runtime.clock.monotonicMs() - this.#lackedControllerAtMs;
     const isRecent = ageMs <= 2 * this.#options.requestTimeoutMs;
     if (!(error instanceof TimeoutError && isRecent)) return error;

@@ -14,6 +14,8 @@ export interface ConnectionPoolOptions {
   /** The broker's address, for messages. */
   readonly target: string;
   readonly open: () => BrokerConnection;
+  /** Returns what a failed request rejects with. */
+  readonly explain: <Thrown>(error: Thrown) => Thrown | TimeoutError;
 }
 
 /**
@@ -58,6 +60,8 @@ export class ConnectionPool {
         timeoutMs = Math.max(1, deadline.leftMs);
       }
       return await connection.request({ ...request, timeoutMs });
+    } catch (error) {
+      throw this.#options.explain(error);
     } finally {
       this.#usedAtMs = clock.monotonicMs();
       // Whatever has broken this connection may have broken the idle ones silently.
@@ -101,12 +105,12 @@ export class ConnectionPool {
 
   /** Waits until another request has ended, and returns what is left of `timeoutMs`. */
   #awaitConnection(timeoutMs: number): Promise<number> {
-    const { runtime, target } = this.#options;
+    const { runtime, target, explain } = this.#options;
     return new Promise((resolve, reject) => {
       const deadline = new Deadline(runtime, timeoutMs, () => {
         this.#waiting.delete(onFree);
         const cause = new ConnectError(null, "every connection is waiting for a response");
-        reject(new TimeoutError(`${target} did not respond in time`, { cause }));
+        reject(explain(new TimeoutError(`${target} did not respond in time`, { cause })));
       });
       const onFree = (): void => {
         deadline.cancel();

@@ -91,6 +91,18 @@ test("slow requests use a bounded number of connections, and do not delay metada
   expect(listener.sockets.size).toBe(pooledConnectionsMax + 1);
 });
 
+test.each([true, false])("only Sordini (%s) reports a lost quorum", async (isSordini) => {
+  const listener = Object.assign(await listen("a"), { isSordini });
+  const cluster = { errorCode: 0, errorMessage: null, clusterId: "a", brokers: [] };
+  listener.serve(apis.describeCluster, () => ({ ...cluster, controllerId: -1 }));
+  listener.serve(apis.listGroups, () => new Promise<never>(() => undefined));
+  const { connections } = brokersOf([listener]);
+  const body = { includeClusterAuthorizedOperations: false };
+  await connections.request(listener, { api: apis.describeCluster, body, timeoutMs });
+  const silent = connections.request(listener, { api: apis.listGroups, body: {}, timeoutMs: 50 });
+  await expect(silent).rejects.toThrow(isSordini ? "quorum may be lost" : "did not respond");
+});
+
 describe("a client whose only bootstrap broker leaves", () => {
   const read = { isReadOnly: true, retryMs: 0 };
   const listGroups = (brokers: Brokers) => brokers.request(apis.listGroups, {}, read);
