@@ -44,8 +44,8 @@ test("live problems come first, then stopped groups, the latest first, then heal
     "stalled!",
     "hanging!",
     "slow",
-    "crashed!",
     "just crashed",
+    "crashed",
     "nightly",
     "abandoned",
     "busy",
@@ -79,6 +79,6 @@ test("all kinds share one order, of which each list shows its own kind", () => {
     queue("slow", { oldestAgeMs: hourMs }),
     { kind: "App", state: "crashed", problems: [], lag: 0 } as unknown as Subject,
   ];
-  expect(order(...subjects)).toEqual(["App!", "slow!", "Transaction!", "crashed!", "retired!"]);
+  expect(order(...subjects)).toEqual(["App!", "slow!", "Transaction!", "retired!", "crashed"]);
   expect(firstOf(rank(subjects), "Queue").map((each) => each.group)).toEqual(["slow", "retired"]);
 });

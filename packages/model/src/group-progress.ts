@@ -8,7 +8,7 @@ export const stalledFromMs = 60_000;
 
 /**
  * A group without a consumer is reported for this long after its last commit. Offsets cannot tell a
- * crash from the end of a batch job, so the limit lets a nightly job be quiet by the morning.
+ * crash from the end of a batch job, so the report is a fact, and never needs attention.
  */
 export const idleFromMs = 6 * 60 * 60_000;
 
@@ -198,7 +198,7 @@ export function needsAttention({ kind, count, ageMs }: GroupProblem): boolean {
   if (kind === "waitingKeys") return isOld(ageMs);
   // Every new group is without a commit for a few seconds.
   if (kind === "neverCommitted") return ageMs === null || isOld(ageMs);
-  return kind !== "uncommitted";
+  return kind !== "uncommitted" && kind !== "noConsumer";
 }
 
 const labels: Readonly<Record<GroupProblem["kind"], string>> = {
@@ -219,6 +219,27 @@ export function problemLabel({ kind }: Pick<GroupProblem, "kind">): string {
 /** Whether the group's lag leaves out records, because their partition has no committed offset. */
 export function isLagPartial(problems: readonly GroupProblem[]): boolean {
   return problems.some(({ kind }) => kind === "neverCommitted" || kind === "uncommitted");
+}
+
+/**
+ * Returns the age of a group's oldest unread record, including the first records on which members
+ * may hang. It is null if an age is unknown, and never 0 if the lag leaves out records.
+ */
+export function timeLagOf(group: {
+  readonly partitions: readonly Pick<PartitionProgress, "offset" | "lagMs">[];
+  readonly problems: readonly GroupProblem[];
+}): number | null {
+  const { partitions, problems } = group;
+  const agesMs = [
+    ...partitions.filter(({ offset }) => offset !== null).map(({ lagMs }) => lagMs),
+    ...problems
+      // A partition that no member reads has no age.
+      .filter(({ kind, ageMs }) => kind === "neverCommitted" || (kind === "uncommitted" && ageMs))
+      .map(({ ageMs }) => ageMs),
+  ];
+  if (agesMs.length === 0 || agesMs.includes(null)) return null;
+  const oldestMs = agesMs.reduce<number>((max, ageMs) => Math.max(max, ageMs ?? 0), 0);
+  return oldestMs === 0 && isLagPartial(problems) ? null : oldestMs;
 }
 
 /** Explains a problem in complete sentences. It leaves the names of transactions to the caller. */

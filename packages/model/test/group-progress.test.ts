@@ -6,6 +6,7 @@ import {
   needsAttention,
   needsReadings,
   type PartitionProgress,
+  timeLagOf,
 } from "../src/group-progress.ts";
 
 const healthy: PartitionProgress = {
@@ -27,7 +28,7 @@ const keys = { waitingKeys: 2, frontier: 9 };
 test.each<[Partial<PartitionProgress>, string[]]>([
   [{}, []],
   [old, ["stalled!"]],
-  [{ ...old, isAssigned: false }, ["noConsumer!"]],
+  [{ ...old, isAssigned: false }, ["noConsumer"]],
   [{ ...old, isAssigned: false, commitAgeMs: 100 }, []],
   [{ ...old, isAssigned: false, lagMs: 100 }, []],
   [{ ...old, isAssigned: false, commitAgeMs: 6 * 3_600_000 }, []],
@@ -58,6 +59,26 @@ test.each<[Partial<PartitionProgress>, string[]]>([
 test("a partition without a commit is no alarm if the group commits in the topic", () => {
   const problems = findProblems([healthy, { ...healthy, ...noCommit, partition: 1 }]);
   expect(problems).toMatchObject([{ kind: "uncommitted", partition: 1, offset: 0, count: 10 }]);
+});
+
+test.each<[Partial<PartitionProgress>[], number | null]>([
+  [[], null],
+  [[{}, { lagMs: 900 }], 900],
+  [[{}, { lagMs: null }], null],
+  [[{ lag: 0, lagMs: 0 }], 0],
+  [[{}, { ...noCommit, lagMs: 900 }], 900],
+  [[{ ...noCommit, lagMs: 900 }], 900],
+  [[{}, { ...noCommit, lagMs: null, isAssigned: false }], 100],
+  [
+    [
+      { lag: 0, lagMs: 0 },
+      { ...noCommit, lagMs: null, isAssigned: false },
+    ],
+    null,
+  ],
+])("a group with the partitions %j has the time lag %j", (fields, expected) => {
+  const partitions = fields.map((each, partition) => ({ ...healthy, ...each, partition }));
+  expect(timeLagOf({ partitions, problems: findProblems(partitions) })).toBe(expected);
 });
 
 test("commits that leave the lag unchanged for a minute are no progress", () => {

@@ -14,6 +14,7 @@ import {
   isLagPartial,
   needsAttention,
   problemLabel,
+  timeLagOf,
 } from "@sordini/model/group-progress";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context, Terminal } from "../context.ts";
@@ -66,7 +67,7 @@ function describe(described: GroupLag, stdout: Terminal): string {
     counted(members.length, "member"),
     `lag ${totalLag(partitions, isLagPartial(problems))}`,
     ...new Set(problems.filter(needsAttention).map(problemLabel)),
-    ...timesOf(partitions),
+    ...timesOf(described),
   ];
   return [
     `${oneLine(`group ${group}: ${summary.join(", ")}`)}\n`,
@@ -123,14 +124,14 @@ function totalLag(partitions: readonly GroupPartitionLag[], lacksPartitions = fa
 }
 
 /** Describes the oldest unread record and the latest commit, as far as they are known. */
-function timesOf(partitions: readonly GroupPartitionLag[]): string[] {
-  const oldestMs = partitions.reduce((oldest, { lagMs }) => Math.max(oldest, lagMs ?? 0), 0);
+function timesOf({ partitions, problems }: GroupLag): string[] {
+  const oldestMs = timeLagOf({ partitions, problems });
   const commitAgeMs = partitions.reduce(
     (latest, each) => Math.min(latest, each.commitAgeMs ?? Infinity),
     Infinity,
   );
   return [
-    ...(oldestMs === 0 ? [] : [`${inWholeSeconds(oldestMs)} behind`]),
+    ...(oldestMs ? [`${inWholeSeconds(oldestMs)} behind`] : []),
     ...(commitAgeMs === Infinity ? [] : [`last commit ${inWholeSeconds(commitAgeMs)} ago`]),
   ];
 }

@@ -1,5 +1,5 @@
 import type { GroupPositions, TimedCommit } from "@sordini/model/calls";
-import { type GroupProblem, hasOnlyMarkers, isLagPartial } from "@sordini/model/group-progress";
+import { hasOnlyMarkers, timeLagOf } from "@sordini/model/group-progress";
 import { errorOfFailure } from "../cluster/calls.ts";
 import { inChunks } from "../cluster/chunks.ts";
 import { isRetriableError } from "../cluster/coordinators.ts";
@@ -64,12 +64,12 @@ export async function summarizeGroups(
       (min, each) => Math.min(min, each.commitAgeMs ?? min),
       Infinity,
     );
-    const backlogs = committed.map((each) => examination.backlogOf(each));
+    const backlogs = committed.map((each) => ({ ...each, ...examination.backlogOf(each) }));
     return {
       ...listing,
       members: warnings.valueOrNull(members, "The members of some groups are unknown"),
       lag: totalLag(backlogs).lag,
-      lagMs: timeLagOf(backlogs, problems),
+      lagMs: timeLagOf({ partitions: backlogs, problems }),
       ...(hasOnlyMarkers(backlogs) && { hasNoRecords: true }),
       commitAgeMs: commitAgeMs === Infinity ? null : commitAgeMs,
       problems: problems.filter(({ kind }, at) => kind !== problems[at - 1]?.kind),
@@ -77,19 +77,6 @@ export async function summarizeGroups(
     };
   });
   return { groups: summaries, complete: listError === null, warnings: warnings.sentences };
-}
-
-/** Includes the first records on which members may hang. A partial result is never 0. */
-function timeLagOf(backlogs: readonly Backlog[], problems: readonly GroupProblem[]): number | null {
-  const agesMs = [
-    ...backlogs.map(({ lagMs }) => lagMs),
-    ...problems
-      // A partition that no member reads has no age.
-      .filter(({ kind, ageMs }) => kind === "neverCommitted" || (kind === "uncommitted" && ageMs))
-      .map(({ ageMs }) => ageMs),
-  ];
-  const oldestMs = agesMs.length === 0 ? null : maxOf(agesMs);
-  return oldestMs === 0 && isLagPartial(problems) ? null : oldestMs;
 }
 
 /** The survey knows only the topics of the assignments, so all their partitions count. */

@@ -101,20 +101,42 @@ describeConsole("groups that are stuck", {}, (fixture) => {
     await expect.poll(() => page.getByRole("dialog").textContent()).toContain("after the marker");
   });
 
-  test("a consumer that has crashed is listed, and the cluster stays healthy", async () => {
-    await createTopic(fixture, "scans", [10_001]);
+  test("a consumer that has crashed is listed with its total lag, but is no alarm", async () => {
+    await createTopic(fixture, "scans", [10_001, 500]);
     const consumer = await startHanging(fixture, { group: "scanner", topic: "scans" });
     const held = { frontier: 1, waitingKeys: 0, idleMs: hourMs, state: "" };
     const metadata = encodeCommitNote({ offset: 1, epochs: [], held });
     await consumer.commitOffsets([{ topic: "scans", partition: 0, offset: "1", metadata }]);
+    await consumer.commitOffsets([{ topic: "scans", partition: 1, offset: "0" }]);
     const page = await fixture.open("/ui/");
     const entry = page.getByRole("listitem").filter({ hasText: "scanner" });
     await entry.getByText("scans-0 is stalled at offset 1.").waitFor();
+    await entry.getByText("has a total lag of 10,500 records").waitFor();
     await consumer.leave();
     await page.reload();
-    await entry.getByText("up to 10,000 records from offset 1, and no member reads it").waitFor();
+    const stopped = page.getByRole("list", { name: "Without a consumer" });
+    await stopped
+      .getByText(/scanner has a total lag of 10,500 records.* last commit was/)
+      .waitFor();
+    expect(await entry.locator(".badge").getAttribute("class")).toBe("badge tone-neutral");
     await page.getByRole("heading", { name: "The cluster is healthy" }).waitFor();
     await screenshot(page, "overview-crashed");
+  });
+
+  test("a lag chart without values shows the last minute", async () => {
+    await createTopic(fixture, "quiet", [0]);
+    await commit(fixture, "listener", { topic: "quiet", offset: 0 });
+    const page = await fixture.open("/ui/groups/listener");
+    const json = { agesMs: [5000, 0], series: [], missing: [] };
+    await page.route(/api\/history\.read/, (route) => route.fulfill({ json }));
+    await page.clock.setFixedTime(new Date(2027, 0, 1, 12, 0, 59));
+    await page.addInitScript(`CanvasRenderingContext2D.prototype.fillText = function (text) {
+      if (text.includes(":")) this.canvas.dataset.times = (this.canvas.dataset.times ?? "") + text;
+    }`);
+    await page.reload();
+    await expect
+      .poll(() => page.locator("canvas").getAttribute("data-times"))
+      .toMatch(/^(12:00:\d\d)+$/);
   });
 
   test("a consumer that hangs on one partition's first record shows its time lag", async () => {

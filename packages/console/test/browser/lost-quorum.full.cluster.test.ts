@@ -7,6 +7,7 @@ import { topology } from "@sordini/streams";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { link, paths, type View } from "../../src/ui/routing/links.ts";
+import { formatTime } from "../../src/ui/text/format.ts";
 import { describeConsole, expectAccessible, screenshot } from "./harness.ts";
 
 const patient = { timeout: 90_000 };
@@ -88,12 +89,15 @@ const loaded = async (page: Page) => {
   await expect.poll(() => page.locator(".loading").count(), patient).toBe(0);
 };
 
-async function expectOutOfDate(view: View, page: Page): Promise<void> {
+async function expectOutOfDate(view: View, page: Page, survivor: string): Promise<void> {
   await expect
     .poll(() => notice(page).innerText(), { ...patient, message: view })
     .toMatch(/no active controller, and brokers 2 and 3 are down.*\((just now|.* ago)\)/);
   expect({ view, claims: await findClaims(page) }).toEqual({ view, claims: [] });
-  const blame = /Broker 1 did not|reachable at|Lost the connection/;
+  // The banner has the cause, so nothing may blame the broker that runs, or the configuration.
+  const blame = new RegExp(
+    `(Broker 1|${survivor}) did not|advertised\\.listeners|Lost the connection`,
+  );
   await expect.poll(() => textOf(page), { ...patient, message: view }).not.toMatch(blame);
 }
 
@@ -149,14 +153,25 @@ describeConsole("data that is no longer live", { brokers: 3 }, (fixture) => {
       pages.set(view, page);
     }
 
+    const groupPage = pages.get("group")!;
+    await groupPage.getByText(/^Last commit/).waitFor();
+    const killedAtMs = Date.now();
     await Promise.all([2, 3].map((nodeId) => cluster.node(nodeId).kill()));
+    const bannerTime = async () => /from ([\d:]+)/.exec(await notice(groupPage).innerText())![1]!;
+    const firstTime = await bannerTime();
+    const lastMinute = Array.from({ length: 60 }, (_, s) => formatTime(killedAtMs - s * 1000));
+    expect.soft(lastMinute).toContain(firstTime);
+    const lastCommit = () => groupPage.getByText(/^Last commit/).innerText();
+    await expect.poll(lastCommit).not.toBe(await lastCommit());
     for (const [view, page] of pages) {
       await setHidden(page, false);
-      await expectOutOfDate(view, page);
+      await expectOutOfDate(view, page, cluster.node(1).address);
       if (view in greenOn) await screenshot(page, `lost-quorum-before-${view}`);
       if (view === "group") await expectAccessible(page);
       await setHidden(page, true);
     }
+
+    expect.soft(await bannerTime()).toBe(firstTime);
 
     // A page may need half a minute to give up, so several load at once.
     const waiting = [...pages];
@@ -168,7 +183,7 @@ describeConsole("data that is no longer live", { brokers: 3 }, (fixture) => {
         await expect
           .poll(() => textOf(page), { ...patient, message: view })
           .toMatch(unknowns[view] ?? /./);
-        await expectOutOfDate(view, page);
+        await expectOutOfDate(view, page, cluster.node(1).address);
         const zeros = await page.locator(".stat", { has: page.getByText(/^0\b/) }).allInnerTexts();
         expect.soft({ view, zeros }).toEqual({ view, zeros: [] });
         await screenshot(page, `lost-quorum-after-${view}`);
@@ -176,6 +191,7 @@ describeConsole("data that is no longer live", { brokers: 3 }, (fixture) => {
       }
     };
     await Promise.all([reopen(), reopen(), reopen(), reopen()]);
+    expect.soft(await textOf(pages.get("overview")!)).not.toContain("ECONNREFUSED");
 
     await Promise.all([2, 3].map((nodeId) => cluster.node(nodeId).start()));
     const page = pages.get("brokers")!;

@@ -30,6 +30,7 @@ export interface Query<Data> {
   readonly data: Data | undefined;
   /** Why the latest attempt failed. If there is data too, the page is marked as out of date. */
   readonly error: ApiError | null;
+  readonly receivedAtMs?: number | undefined;
   readonly refresh: () => void;
 }
 
@@ -88,7 +89,12 @@ export function useQuery<Name extends QueryName>(
   }, [key, refreshMs, refreshCount, canRequest.value, changeCount.value]);
 
   const refresh = () => setRefreshCount((count) => count + 1);
-  return { data: current?.data, error: current?.error ?? null, refresh };
+  return {
+    data: current?.data,
+    error: current?.error ?? null,
+    receivedAtMs: current?.receivedAtMs,
+    refresh,
+  };
 }
 
 export type ChangeResult<Name extends ChangeName> =

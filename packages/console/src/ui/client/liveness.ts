@@ -38,18 +38,20 @@ export const oldReadings = computed(() =>
   readings.value.filter(({ error, expiresAtMs }) => error !== null || expiresAtMs < nowMs.value),
 );
 
-/** The time from which the page's oldest data is, or null while all of it is live. */
-export const outOfDateSinceMs = computed(() => {
-  const times = oldReadings.value.map(({ receivedAtMs }) => receivedAtMs);
-  const sinceMs = Math.min(
-    ...times,
-    disconnectedAtMs.value ?? Infinity,
-    lostQuorum.value?.atMs ?? Infinity,
-  );
-  return sinceMs === Infinity ? null : sinceMs;
-});
+export const isLive = computed(
+  () => oldReadings.value.length === 0 && !disconnectedAtMs.value && !lostQuorum.value,
+);
 
-export const isLive = computed(() => outOfDateSinceMs.value === null);
+/**
+ * When the oldest polled data had arrived as the page ceased to be live, or null while it is live.
+ * It follows only `isLive`, so the queries that fail later do not move it.
+ */
+export const outOfDateSinceMs = computed(() => {
+  if (isLive.value) return null;
+  const polled = readings.peek().filter(({ expiresAtMs }) => expiresAtMs < Infinity);
+  const failedAtMs = lostQuorum.peek()?.atMs ?? disconnectedAtMs.peek() ?? Date.now();
+  return Math.min(failedAtMs, ...polled.map(({ receivedAtMs }) => receivedAtMs));
+});
 
 /** When this tab's latest change ended. */
 export const changedAtMs = signal(0);

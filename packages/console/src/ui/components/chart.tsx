@@ -126,7 +126,7 @@ function optionsOf(
     legend: { show: false },
     cursor: { y: false, drag: { x: false, y: false } },
     scales: {
-      x: { range: (_, min, max) => timeRange(min ?? Date.now(), max ?? Date.now()) },
+      x: { range: timeRange },
       y: { range: (_, __, max) => [0, max > 0 ? max * 1.15 : 4] },
     },
     axes: [timeAxis, valueAxis],
@@ -141,8 +141,10 @@ function formatTimeTicks(timesMs: readonly number[]): string[] {
   return timesMs.map((ms) => (hasSeconds ? formatTime(ms) : formatTime(ms).slice(0, -3)));
 }
 
-function timeRange(firstMs: number, lastMs: number): [number, number] {
-  return [Math.min(firstMs, lastMs - shortestSpanMs), lastMs];
+/** uPlot's own range for a single time would extend into the next day. */
+function timeRange({ data: [timesMs] }: uPlot): [number, number] {
+  const lastMs = timesMs[timesMs.length - 1] ?? Date.now();
+  return [Math.min(timesMs[0] ?? lastMs, lastMs - shortestSpanMs), lastMs];
 }
 
 /** Returns the indexes of the values that have a gap on both sides, since no line shows them. */

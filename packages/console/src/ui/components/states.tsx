@@ -1,14 +1,16 @@
 import { CircleAlert, Inbox, Lock, type LucideIcon, SearchX, WifiOff } from "lucide-preact";
-import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { type ComponentChildren, createContext } from "preact";
+import { useContext, useEffect, useState } from "preact/hooks";
 import type { Query } from "../client/hooks.ts";
 import type { ApiError } from "../client/http.ts";
-import { lostQuorum } from "../client/liveness.ts";
+import { isLive, lostQuorum, nowMs } from "../client/liveness.ts";
+import { formatAge } from "../text/format.ts";
 import { Button } from "./button.tsx";
 import { Notice } from "./display.tsx";
 import "./states.css";
 
 const slowFromMs = 5000;
+const ReceivedAt = createContext<number | undefined>(undefined);
 
 export interface QueryViewProps<Data> {
   readonly query: Query<Data>;
@@ -20,7 +22,14 @@ export function QueryView<Data>({ query, children }: QueryViewProps<Data>) {
   const { data, error, refresh } = query;
   if (data === undefined)
     return error ? <ErrorState error={error} onRetry={refresh} /> : <Waiting />;
-  return <>{children(data)}</>;
+  return <ReceivedAt.Provider value={query.receivedAtMs}>{children(data)}</ReceivedAt.Provider>;
+}
+
+/** Shows an age from the data of the enclosing `QueryView`. It grows while that is out of date. */
+export function Age({ ms }: { ms: number | null | undefined }) {
+  const receivedAtMs = useContext(ReceivedAt);
+  const elapsedMs = isLive.value || !receivedAtMs ? 0 : Math.max(0, nowMs.value - receivedAtMs);
+  return <>{formatAge((ms ?? NaN) + elapsedMs)}</>;
 }
 
 export interface EmptyStateProps {

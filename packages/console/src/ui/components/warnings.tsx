@@ -1,8 +1,9 @@
+import { lostQuorum } from "../client/liveness.ts";
 import { Notice } from "./display.tsx";
 
 /** Says why parts of a view are missing. It shows nothing if there is no sentence. */
 export function Warnings({ sentences }: { sentences: readonly (string | null)[] }) {
-  const shown = sentences.filter((sentence) => sentence !== null);
+  const shown = [...new Set(sentences.filter((each) => each !== null).map(withoutKnownCause))];
   if (shown.length === 0) return null;
   return (
     <Notice tone="warning">
@@ -11,4 +12,10 @@ export function Warnings({ sentences }: { sentences: readonly (string | null)[] 
       ))}
     </Notice>
   );
+}
+
+/** The banner of a lost quorum names the brokers that are down, so their socket errors are noise. */
+function withoutKnownCause(sentence: string): string {
+  if (lostQuorum.value === null) return sentence;
+  return sentence.replace(/[:.] .*\bE(CONN|HOST|NET)[A-Z]+\b.*/, ".");
 }

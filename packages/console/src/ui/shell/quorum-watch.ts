@@ -3,6 +3,9 @@ import { isSordini } from "../client/features.ts";
 import { refreshAll, useQuery } from "../client/hooks.ts";
 import { lostQuorum } from "../client/liveness.ts";
 
+/** A broker, and then this page, take up to about this long to notice that the quorum is lost. */
+const noticeMs = 10_000;
+
 /** Keeps `lostQuorum` current. Kafka's brokers do not tell whether they have a controller. */
 export function useQuorumWatch(): void {
   const { data } = useQuery("shell.hasController", isSordini() ? {} : null, { refreshMs: 2000 });
@@ -12,7 +15,7 @@ export function useQuorumWatch(): void {
   const down = brokers.filter(({ isUp }) => !isUp).map(({ nodeId }) => nodeId);
   useLayoutEffect(() => {
     const earlier = lostQuorum.peek();
-    const atMs = earlier?.atMs ?? Date.now();
+    const atMs = earlier?.atMs ?? Date.now() - noticeMs;
     lostQuorum.value = isLost ? { atMs, cause: describeLoss(down) } : null;
     // Earlier results and errors do not reflect the change.
     if ((earlier !== null) !== isLost) refreshAll();

@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
+  Age,
   Badge,
   Button,
   Card,
@@ -23,13 +24,7 @@ import {
   Warnings,
 } from "../../components/index.ts";
 import { hrefWith, setUrlParameters, urlParameter } from "../../routing/location.ts";
-import {
-  formatAge,
-  formatBytes,
-  formatCount,
-  formatDateTime,
-  formatDuration,
-} from "../../text/format.ts";
+import { formatBytes, formatCount, formatDateTime, formatDuration } from "../../text/format.ts";
 import { ClusterLayout } from "./cluster-layout.tsx";
 
 type Brokers = Output<"backups.uploads">;
@@ -131,7 +126,7 @@ function Uploads({ brokers }: { brokers: Brokers }) {
       <Stats>
         <Stat
           label="Last complete backup"
-          value={formatAge(backups?.completeAgeMs)}
+          value={<Age ms={backups?.completeAgeMs} />}
           detail={backups && schedule}
         />
         <Stat

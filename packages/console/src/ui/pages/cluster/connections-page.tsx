@@ -2,6 +2,7 @@ import { Unplug } from "lucide-preact";
 import type { Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
+  Age,
   Badge,
   Card,
   type Column,
@@ -13,7 +14,7 @@ import {
   textColumn,
 } from "../../components/index.ts";
 import { useUrlState } from "../../routing/location.ts";
-import { formatAge, formatCount, unknownValue } from "../../text/format.ts";
+import { formatCount, unknownValue } from "../../text/format.ts";
 import { ClusterLayout } from "./cluster-layout.tsx";
 import { nodeOptions, parseNodeId } from "./node-filter.ts";
 
@@ -50,7 +51,12 @@ const columns: readonly Column<Connection>[] = [
   {
     ...numberColumn<Connection>("Last used", ({ idleMs }) => idleMs, { width: 116 }),
     optional: true,
-    cell: ({ open, idleMs }) => `${formatAge(idleMs)}${open ? "" : " (closed)"}`,
+    cell: ({ open, idleMs }) => (
+      <>
+        <Age ms={idleMs} />
+        {!open && " (closed)"}
+      </>
+    ),
   },
 ];
 

@@ -4,6 +4,7 @@ import { isSordini } from "../../client/features.ts";
 import type { Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
+  Age,
   actionsColumn,
   Badge,
   Card,
@@ -21,7 +22,7 @@ import {
   TextWithCode,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
-import { formatAge, formatNumber } from "../../text/format.ts";
+import { formatNumber } from "../../text/format.ts";
 import { ClusterLayout } from "./cluster-layout.tsx";
 import { StopCheck } from "./stop-check.tsx";
 import { useVersionColumn } from "./version-column.ts";
@@ -36,15 +37,18 @@ const states = {
   down: <Badge tone="danger">Down</Badge>,
 };
 
-const age = { format: formatAge, width: 130, optional: true };
+function ageColumn(header: string, field: "lastContactMs" | "lastCaughtUpMs"): Column<Replica> {
+  const column = numberColumn<Replica>(header, (row) => row[field], { width: 130, optional: true });
+  return { ...column, cell: (row) => <Age ms={row[field]} /> };
+}
 
 const progressColumns: readonly Column<Replica>[] = [
   textColumn("Endpoint", ({ endpoint }) => endpoint, { optional: true }),
   textColumn("Directory", ({ directoryId }) => directoryId, { width: 110, optional: true }),
   numberColumn("Log end", ({ logEndOffset }) => logEndOffset, { optional: true }),
   numberColumn("Lag", ({ lag }) => lag, { width: 72 }),
-  numberColumn("Last contact", ({ lastContactMs }) => lastContactMs, age),
-  numberColumn("Last caught up", ({ lastCaughtUpMs }) => lastCaughtUpMs, age),
+  ageColumn("Last contact", "lastContactMs"),
+  ageColumn("Last caught up", "lastCaughtUpMs"),
 ];
 
 export function QuorumPage() {

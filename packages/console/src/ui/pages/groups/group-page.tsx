@@ -3,6 +3,7 @@ import {
   hasOnlyMarkers,
   isLagPartial,
   needsAttention,
+  timeLagOf,
 } from "@sordini/model/group-progress";
 import { Eraser, History, Trash2 } from "lucide-preact";
 import { useState } from "preact/hooks";
@@ -10,6 +11,7 @@ import { isSordini } from "../../client/features.ts";
 import { useLastHour } from "../../client/history.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
+  Age,
   Button,
   Card,
   type Column,
@@ -26,7 +28,7 @@ import {
   Warnings,
 } from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
-import { formatAge, formatNumber, groupName, partitionName } from "../../text/format.ts";
+import { formatNumber, groupName, partitionName } from "../../text/format.ts";
 import { DeleteGroupDialog, DeleteOffsetsDialog } from "./delete-dialogs.tsx";
 import {
   BehindBadge,
@@ -40,7 +42,7 @@ import {
   useLagHistory,
 } from "./lag.tsx";
 import { Members } from "./members.tsx";
-import { type Group, type PartitionLag, timeLag, totalLag } from "./model.ts";
+import { type Group, type PartitionLag, totalLag } from "./model.ts";
 import { ProblemBadge, Problems } from "./problems.tsx";
 import { Rebalances } from "./rebalances.tsx";
 import { ResetDialog } from "./reset-dialog.tsx";
@@ -107,7 +109,7 @@ function Actions({ group }: { group: Group }) {
 }
 
 function Badges({ group: { state, partitions, problems } }: { group: Group }) {
-  const summary = { lag: totalLag(partitions), lagMs: timeLag(partitions) };
+  const summary = { lag: totalLag(partitions), lagMs: timeLagOf({ partitions, problems }) };
   const problem = problems.find(needsAttention);
   const isKnown = partitions.every(({ error }) => error === null);
   return (
@@ -129,13 +131,19 @@ function Summary({ group }: { group: Group }) {
   const [commitAgeMs] = partitions.flatMap((each) => each.commitAgeMs ?? []).sort((a, b) => a - b);
   const hasNoRecords = hasOnlyMarkers(partitions.filter(({ offset }) => offset !== null));
   const trend = trendOf(readings, {
-    lagMs: timeLag(partitions),
+    lagMs: timeLagOf({ partitions, problems }),
     hasNoRecords,
     problems,
     isRead: members.length > 0,
   });
   const lastCommit =
-    commitAgeMs === undefined ? "No commit yet" : `Last commit ${formatAge(commitAgeMs)}`;
+    commitAgeMs === undefined ? (
+      "No commit yet"
+    ) : (
+      <>
+        Last commit <Age ms={commitAgeMs} />
+      </>
+    );
   // Kafka does not report the time of a commit.
   let outlook = isSordini() ? lastCommit : undefined;
   if (trend.kind === "catchingUp") outlook = `About ${formatTimeLag(trend.timeLeftMs)} to go`;
@@ -154,7 +162,7 @@ function Summary({ group }: { group: Group }) {
         {isSordini() && (
           <Stat
             label="Time lag"
-            value={isComplete ? formatTimeLag(timeLag(partitions)) : <Unknown />}
+            value={isComplete ? formatTimeLag(timeLagOf({ partitions, problems })) : <Unknown />}
             detail="Age of the oldest unread record"
           />
         )}

@@ -1,7 +1,7 @@
-import { needsAttention } from "@sordini/model/group-progress";
+import { isLagPartial, needsAttention } from "@sordini/model/group-progress";
 import { findQueueObstacle } from "@sordini/model/stuck";
 import { Fragment } from "preact";
-import { Badge, Card, Notice } from "../../components/index.ts";
+import { Age, Badge, Card, Notice } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { formatCount, formatDuration, formatNumber, groupName } from "../../text/format.ts";
 import { formatTimeLag } from "../groups/lag.tsx";
@@ -55,6 +55,43 @@ export function Alerts({ ranking }: { ranking: readonly Ranked[] }) {
   );
 }
 
+/** Lists the groups that have stopped lately. It is no alert, because a job may have finished. */
+export function StoppedGroups({ ranking }: { ranking: readonly Ranked[] }) {
+  const groups = ranking
+    .filter((each) => each.kind === "Group")
+    .filter(
+      ({ isAlert, problems }) => !isAlert && problems.some(({ kind }) => kind === "noConsumer"),
+    );
+  if (groups.length === 0) return null;
+  const more = groups.length > alertsMax && (
+    <a href={link("groups")}>{formatCount(groups.length - alertsMax, "more group")}</a>
+  );
+  return (
+    <Card title="Without a consumer" actions={more} flush>
+      <ul class="groups-problems" aria-label="Without a consumer">
+        {groups.slice(0, alertsMax).map((entry) => (
+          <li key={entry.group}>
+            <Badge>No consumer</Badge>
+            <p>
+              <a href={link("group", { group: entry.group })}>{groupName(entry.group)}</a>{" "}
+              {describeLag(entry)} Its last commit was <Age ms={entry.commitAgeMs} />.
+            </p>
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+}
+
+function describeLag({ lag, lagMs, problems }: Ranked<"Group">): string {
+  const atLeast = isLagPartial(problems) ? "at least " : "";
+  const facts = [
+    lag && `a total lag of ${atLeast}${formatCount(lag, "record")}`,
+    lagMs && `a time lag of ${formatTimeLag(lagMs)}`,
+  ].filter(Boolean);
+  return facts.length === 0 ? "" : `has ${facts.join(" and ")}.`;
+}
+
 const queueProblems = {
   paused: "is paused",
   noWorker: "has no worker",
@@ -65,7 +102,7 @@ function describe(entry: Ranked) {
   if (entry.kind === "Group") {
     const { group, problems } = entry;
     const problem = problems.find(needsAttention);
-    const text = problem?.ageMs ? `has a record that is ${formatTimeLag(problem.ageMs)} old.` : "";
+    const text = describeLag(entry);
     return { name: groupName(group), href: link("group", { group }), text, problem };
   }
   if (entry.kind === "App") {

@@ -7,6 +7,7 @@ import {
   LinkButton,
   Notice,
   Page,
+  QueryView,
   Stat,
   Stats,
   Unknown,
@@ -14,7 +15,7 @@ import {
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { formatNumber, unknownValue } from "../../text/format.ts";
-import { Alerts, UncheckedGroups } from "./alerts.tsx";
+import { Alerts, StoppedGroups, UncheckedGroups } from "./alerts.tsx";
 import { Health } from "./health.tsx";
 import { rank } from "./ranking.ts";
 import { Traffic } from "./traffic.tsx";
@@ -62,6 +63,7 @@ export function OverviewPage() {
         <Notice tone="warning">Cannot count the brokers and topics. {size.error.message}</Notice>
       )}
       {topics === 0 && isLive.value && bootstrap && <FirstSteps bootstrap={bootstrap} />}
+      {lag.data && <QueryView query={lag}>{() => <StoppedGroups ranking={ranking} />}</QueryView>}
       <Traffic />
       <WorstLag query={lag} ranking={ranking} />
       <Apps query={apps} ranking={ranking} />

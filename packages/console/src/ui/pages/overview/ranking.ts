@@ -99,7 +99,7 @@ function rankGroup(group: GroupSummary): Rank {
   const isIdle = members === 0 && (commitAgeMs ?? 0) >= idleFromMs;
   if (lag === null && !isChecked && !isAlert && !isIdle)
     return { level: "unknown", isAlert, sizes };
-  if (members === 0 || problem?.kind === "noConsumer") {
+  if (members === 0 || (!isAlert && problems.some(({ kind }) => kind === "noConsumer"))) {
     // The group that stopped last is the likeliest to be missed.
     return { level: isIdle ? "idle" : "stopped", isAlert, sizes: [-(commitAgeMs ?? 0), lag] };
   }

@@ -1,6 +1,7 @@
 import type { GroupSummary } from "@sordini/client";
 import { CircleCheck, Users } from "lucide-preact";
 import {
+  Age,
   Card,
   type Column,
   EmptyState,
@@ -9,7 +10,7 @@ import {
   Table,
 } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
-import { formatAge, formatNumber, groupName } from "../../text/format.ts";
+import { formatNumber, groupName } from "../../text/format.ts";
 import { formatTimeLag, Lag } from "../groups/lag.tsx";
 import { firstOf } from "./ranking.ts";
 import type { ListProps } from "./workloads.tsx";
@@ -35,7 +36,7 @@ const lagColumns: readonly Column<GroupSummary>[] = [
     width: 160,
     align: "end",
     optional: true,
-    cell: ({ commitAgeMs }) => formatAge(commitAgeMs),
+    cell: ({ commitAgeMs }) => <Age ms={commitAgeMs} />,
   },
   {
     id: "lag",
