@@ -19,7 +19,7 @@ test("a reset is refused after its topic has been created again", async () => {
   await create("orders", 5);
   const topics = [{ topic: "orders", partitions: [] }];
   const offsets = await call("groups.previewReset", { group: "billing", to: "latest", topics });
-  const target = { ...(await call("topics.identify", { topics: ["orders"] })), offsets: [] };
+  const target = await call("topics.identify", { topics: ["orders"] });
   await client.admin().deleteTopics(["orders"]);
   await create("orders", 9);
   await expect(call("groups.reset", { group: "billing", offsets, target })).rejects.toThrow(
@@ -49,6 +49,64 @@ test("a change without the identity of its target is refused", async () => {
   await create("bare", 1);
   const input = { topic: "bare", key: "retention.ms", value: "1s" };
   await expect(call("topics.setConfig", input)).rejects.toThrow(/target.* is invalid/);
+});
+
+const queue = { group: "left-out", topic: "left-out" };
+const rows = [{ topic: "left-out", partition: 0, offset: 0, previousOffset: null }];
+test.each([
+  ["topics.setConfig", { topic: "left-out", key: "retention.ms", value: "1s" }],
+  ["groups.reset", { group: "g", offsets: rows }],
+  ["groups.deleteOffsets", { group: "g", topics: [{ topic: "left-out", partitions: [] }] }],
+  ["jobs.change", { queue, id: "1", action: "remove" }],
+  ["queues.purge", { group: "g", topics: [], offsets: rows, dead: 0 }],
+  ["moves.cancel", { partitions: ["left-out"] }],
+])("%s is refused if its target leaves out the topic", async (name, input) => {
+  const target = { topics: [], offsets: [] };
+  await expect(call(name, { ...input, target })).rejects.toThrow(/lacks the topic .{2}left-out/);
+});
+
+test("a redrive needs the identity of its destinations", async () => {
+  await create("letters", 1);
+  const target = await call("topics.identify", { topics: ["letters"] });
+  for (const input of [{ to: "other", allowedTopics: [] }, { allowedTopics: ["other"] }]) {
+    const redrive = call("messages.redrive", { topic: "letters", target, ...input });
+    await expect(redrive).rejects.toThrow(/lacks the topic .{2}other/);
+  }
+});
+
+test("a group that was created again is neither reset nor deleted", async () => {
+  await create("visits", 5);
+  const admin = client.admin();
+  const group = "counter";
+  await admin.resetGroupOffsets(group, { to: 1, topics: ["visits"] });
+  const plan = await call("groups.previewReset", { group, to: "latest", topics: null });
+  const target = { ...(await call("topics.identify", { topics: ["visits"] })), offsets: null };
+  await admin.deleteGroups([group]);
+  await admin.resetGroupOffsets(group, { to: 2, topics: ["visits"] });
+  await expect(call("groups.reset", { group, offsets: plan, target })).rejects.toThrow("1 to 2");
+  await expect(call("groups.delete", { group, target })).rejects.toThrow("lacks the offsets");
+  expect(await admin.listGroupOffsets(group)).toMatchObject([{ offset: 2 }]);
+});
+
+test("a subject or version that was registered again is not deleted", async () => {
+  const registry = client.schemaRegistry();
+  const subject = "notes-value";
+  const register = (type: string) =>
+    registry.register(subject, { schemaType: "AVRO", schema: `"${type}"`, references: [] });
+  const remove = (target: object, version?: number) =>
+    call("schemas.delete", { subject, version, permanent: false, target });
+  const first = await register("string");
+  await registry.deleteSubject(subject);
+  await register("int");
+  await expect(remove(first)).rejects.toThrow("registered");
+  await registry.deleteSubject(subject);
+  await registry.deleteSubject(subject, { permanent: true });
+  const last = await register("long");
+  await expect(remove(first)).rejects.toThrow("registered");
+  await expect(remove(first, last.version)).rejects.toThrow("registered");
+  expect(await registry.listVersions(subject)).toEqual([last.version]);
+  await remove(last);
+  expect(await registry.listSubjects()).toEqual([]);
 });
 
 test("a deletion by id spares a later topic of that name", async () => {

@@ -115,7 +115,7 @@ export function change<Kind extends TargetKind, Schema extends GenericSchema, Ou
     target,
     schema: whole as Schema,
     async handle(input, context) {
-      if (identity) await refuseRecreated(context.admin, input as Targeted<"topic">);
+      await refuseRecreated(context.client, target, input);
       return handle(input as InferOutput<Schema> & Targeted<Kind>, context);
     },
   };

@@ -110,7 +110,7 @@ describeConsole("a recreated target", {}, (fixture) => {
     const commit = (to: number) => admin.resetGroupOffsets(name, { to, topics: [name] });
     await createTopic(name);
     if (endpoint === "messages.redrive") await createTopic("origin");
-    if (kindOf(endpoint) === "group") await commit(1);
+    if (endpoint.startsWith("groups.")) await commit(1);
     if (kindOf(endpoint) === "queue") await createDeadJobs(name);
     const page = await fixture.open(row.path(name));
     if (endpoint === "moves.cancel") await showMove(page, name);
@@ -131,6 +131,7 @@ describeConsole("a recreated target", {}, (fixture) => {
       await admin.deleteTopics([name]);
       await createTopic(name);
     }
+    if (endpoint === "groups.reset") await commit(1);
     if (kindOf(endpoint) === "queue") await createDeadJobs(name);
     recreated.resolve();
     const describe = () =>
@@ -139,7 +140,7 @@ describeConsole("a recreated target", {}, (fixture) => {
         admin.describeConfigs([{ type: "topic", name }]),
         admin.listOffsets([name], "earliest"),
         admin.listOffsets([name], "latest"),
-        kindOf(endpoint) === "group" && admin.listGroupOffsets(name),
+        endpoint.startsWith("groups.") && admin.listGroupOffsets(name),
       ]);
     const before = await describe();
     // An attempt refreshes every query, so the second one follows a poll that saw the new target.
@@ -147,7 +148,7 @@ describeConsole("a recreated target", {}, (fixture) => {
     for (let attempt = 0; attempt < (hasPreviewOfOld ? 1 : 2); attempt++) {
       const refreshed = page
         .waitForResponse(`**/api/${endpoint}`)
-        .then(() => page.waitForResponse("**/api/topics.identify"));
+        .then(() => page.waitForResponse(/api\/(topics.identify|jobs.list)/));
       await submit.click();
       await refreshed;
       await page.getByText(`"${name}" was created again`).waitFor();

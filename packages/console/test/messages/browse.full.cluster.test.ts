@@ -148,6 +148,20 @@ test("hides aborted records and markers, and reports an open transaction", async
   await expect(record).rejects.toThrow("its record was aborted");
 });
 
+test("the next page and a resumed tail name the records that were deleted meanwhile", async () => {
+  await fill("overtaken", { partitions: 1, count: 10 });
+  const view = viewOf("overtaken");
+  const cursor = (await page(view, { at: "oldest" })).newer ?? "";
+  await client.admin().deleteRecords([{ topic: "overtaken", partition: 0, beforeOffset: 6 }]);
+  const deleted = [{ partition: 0, from: 3, to: 6 }];
+  expect(await page(view, { at: "after", cursor })).toMatchObject({ values: "6 7 8", deleted });
+  expect(await page(view, { at: "before", cursor })).toMatchObject({ deleted: [] });
+  const updates = tail(context(), { view, cursor });
+  expect((await updates.next()).value).toMatchObject({ deleted });
+  expect((await updates.next()).value).toMatchObject({ deleted: [] });
+  await updates.return(undefined);
+});
+
 test("a cursor survives deleted records, but not a recreated topic", async () => {
   await fill("short", { partitions: 1, count: 10 });
   const view = viewOf("short");

@@ -3,6 +3,7 @@ import type { PageUpdate } from "../../src/api/messages/model.ts";
 import { collectExport } from "../../src/ui/pages/messages/export-result.ts";
 
 const complete: PageUpdate<string> = {
+  topicId: "id",
   rows: ["b", "a"],
   direction: "backward",
   older: null,

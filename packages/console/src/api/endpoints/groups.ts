@@ -45,7 +45,8 @@ export const groupEndpoints = {
     admin.resetGroupOffsets(input.group, toReset(input), { validateOnly: true }),
   ),
 
-  "groups.reset": change("group", confirmedReset, ({ group, offsets }, { admin }) =>
+  /** The plan has the offsets that its preview has shown, and the SDK checks them. */
+  "groups.reset": change("topic", confirmedReset, ({ group, offsets }, { admin }) =>
     admin.resetGroupOffsets(group, { offsets: fromPlan(offsets) }),
   ),
 

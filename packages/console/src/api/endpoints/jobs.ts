@@ -5,6 +5,7 @@ import { change, query } from "../endpoint.ts";
 import { EndpointError } from "../failures.ts";
 import type { RawRecord, RecordContent } from "../messages/model.ts";
 import { describeDelivery } from "../queues/delivery.ts";
+import { identify } from "../targets.ts";
 import { inspectionOf } from "./messages.ts";
 
 const jobsPerPage = 20;
@@ -24,12 +25,14 @@ const refusals = {
 
 export const jobEndpoints = {
   "jobs.list": query(page, async ({ queue, ...options }, call) => {
+    // This comes first, so that the identity is never newer than the jobs.
+    const target = await identify(call.admin, [queue.topic]);
     const { jobs, cursor } = await call.admin.listJobs(queue, { ...options, limit: jobsPerPage });
     const contents =
       jobs.length === 0 ? [] : await inspectionOf(call, queue.topic).decode(jobs.map(toRaw));
     const rows = jobs.map((job, index) => ({ ...job, ...(contents[index] as RecordContent) }));
     // Ages are measured by this clock, because the browser's may be wrong.
-    return { jobs: rows, cursor, nowMs: Date.now() };
+    return { jobs: rows, cursor, target, nowMs: Date.now() };
   }),
 
   /** Tells the page which actions to offer. The brokers still check each one. */

@@ -94,7 +94,7 @@ export const schemaEndpoints = {
   }),
 
   "schemas.register": change(
-    "subject",
+    "none",
     v.object({
       subject,
       schema,
@@ -125,7 +125,7 @@ export const schemaEndpoints = {
   ),
 
   "schemas.setCompatibility": change(
-    "subject",
+    "none",
     v.object({ subject: scope, level: v.nullable(v.picklist(compatibilityLevels)) }),
     async ({ level, ...input }, { client }) => {
       const registry = client.schemaRegistry();
@@ -138,7 +138,7 @@ export const schemaEndpoints = {
   ),
 
   "schemas.setMode": change(
-    "subject",
+    "none",
     v.object({ subject: scope, mode: v.nullable(v.picklist(registryModes)), force: v.boolean() }),
     async ({ mode, force, ...input }, { client }) => {
       const registry = client.schemaRegistry();

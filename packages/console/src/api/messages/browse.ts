@@ -17,6 +17,7 @@ import { Scan } from "./scan.ts";
 import {
   type Bounds,
   clamp,
+  deletedAfter,
   formatCursor,
   parseCursor,
   type Positions,
@@ -88,6 +89,7 @@ export async function* readPage<Form extends Rendering>(
   const scan = new Scan({ ...selection, ...reading, admin, inspection });
   // The cursors keep the positions of offline partitions, which the scan does not have.
   const first = new Map([...origin, ...scan.positions]);
+  const overtaken = direction === "forward" ? deletedAfter(whole, origin) : [];
   let reportedAtMs = -Infinity;
   for (let status: PageUpdate["status"] = "scanning"; status === "scanning";) {
     signal.throwIfAborted();
@@ -101,12 +103,13 @@ export async function* readPage<Form extends Rendering>(
     const last = new Map([...origin, ...scan.positions]);
     const [low, high] = direction === "forward" ? [first, last] : [last, first];
     yield {
+      topicId: snapshot.topicId,
       rows,
       direction,
       older: cursorIfAnyBeyond(snapshot, low, "start"),
       newer: cursorIfAnyBeyond(snapshot, high, "end"),
       beforeStart,
-      deleted: scan.deleted,
+      deleted: [...overtaken, ...scan.deleted],
       scannedOffsets: scan.scannedOffsets,
       totalOffsets: scan.totalOffsets,
       status,

@@ -131,6 +131,7 @@ export interface Notices {
 
 /** One event of a page that is being read. Only `rows` adds to the earlier events. */
 export interface PageUpdate<R = Row> extends Notices {
+  readonly topicId: string;
   /** The next rows, in the direction of reading. */
   readonly rows: readonly R[];
   readonly direction: Direction;
@@ -151,7 +152,7 @@ export interface PageUpdate<R = Row> extends Notices {
 }
 
 /** One event of a live tail. */
-export interface TailUpdate extends Notices {
+export interface TailUpdate extends Notices, Pick<PageUpdate, "topicId" | "deleted"> {
   /** The newest rows since the previous event, newest first. */
   readonly rows: readonly Row[];
   /** The number of offsets that were appended since the previous event. */

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Admin, Isolation } from "@sordini/client";
 import { EndpointError } from "../failures.ts";
 import { pageLeaderMs } from "./limits.ts";
-import type { UnavailablePartition } from "./model.ts";
+import type { Range, UnavailablePartition } from "./model.ts";
 
 /** The partitions that the user has selected. */
 export interface Selection {
@@ -114,6 +114,13 @@ async function measure(
 /** Moves a position into the bounds, because records may have been deleted since it was taken. */
 export function clamp(position: number, { start, end }: Bounds): number {
   return Math.min(Math.max(position, start), end);
+}
+
+/** Returns the offsets after `positions` that were deleted since those were taken. */
+export function deletedAfter({ bounds }: Snapshot, positions: Positions): Range[] {
+  return bounds
+    .map(({ partition, start: to }) => ({ partition, from: positions.get(partition) ?? to, to }))
+    .filter(({ from, to }) => from < to);
 }
 
 const topicIdLength = 6;

@@ -13,6 +13,7 @@ import type { Range, Row, TailUpdate } from "./model.ts";
 import { Scan } from "./scan.ts";
 import {
   clamp,
+  deletedAfter,
   formatCursor,
   isOfTopic,
   type LeaderWait,
@@ -77,7 +78,9 @@ export async function* tail(
     const ends = snapshot.bounds.map(({ partition, end }) => [partition, end] as const);
     previous = formatCursor(snapshot, new Map([...seen, ...ends]));
     yield {
+      topicId: snapshot.topicId,
       rows,
+      deleted: deletedAfter(snapshot, seen),
       newOffsets: isLive ? newOffsets : 0,
       periodMs: previousAtMs === null ? null : snapshotAtMs - previousAtMs,
       skippedOffsets: isLive ? newOffsets - scan.scannedOffsets : 0,

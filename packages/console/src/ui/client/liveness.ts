@@ -52,14 +52,3 @@ export const outOfDateSinceMs = computed(() => {
   const failedAtMs = lostQuorum.peek()?.atMs ?? disconnectedAtMs.peek() ?? Date.now();
   return Math.min(failedAtMs, ...polled.map(({ receivedAtMs }) => receivedAtMs));
 });
-
-/** When this tab's latest change ended. */
-export const changedAtMs = signal(0);
-const catchUpMs = 5000;
-
-/** Whether the page is still loading the result of that change. */
-export const isCatchingUp = computed(
-  () =>
-    nowMs.value < changedAtMs.value + catchUpMs &&
-    readings.value.some(({ receivedAtMs }) => receivedAtMs < changedAtMs.value),
-);

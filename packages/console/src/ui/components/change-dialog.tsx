@@ -6,7 +6,6 @@ import type { Targeted } from "../../api/targets.ts";
 import type { ChangeName, Input, Output } from "../client/calls.ts";
 import { type Query, runChange } from "../client/hooks.ts";
 import type { ApiError } from "../client/http.ts";
-import { changedAtMs, isCatchingUp } from "../client/liveness.ts";
 import { Button } from "./button.tsx";
 import { CodeBlock } from "./code.tsx";
 import { Dialog } from "./dialog.tsx";
@@ -45,7 +44,7 @@ export interface ChangeDialogProps<Name extends ChangeName> {
 
 type Shown<Identity> = Pick<Query<Identity>, "data" | "error">;
 
-/** A change of a topic, group or queue needs its identity, from `useTarget`. */
+/** A change of a topic, group, queue or subject needs the identity that the page has shown. */
 type TargetProps<Name extends ChangeName> =
   Targeted<Endpoints[Name]["target"]> extends { target: infer Identity }
     ? { readonly target: Shown<Identity> }
@@ -124,19 +123,20 @@ function useRequest<Name extends ChangeName>(
   { input, target, confirmName }: ChangeDialogProps<Name> & { target?: Shown<unknown> | undefined },
   typedName: string,
 ): Input<Name> | string {
-  // The dialog keeps the first identity, so that it never turns to a later target of that name.
-  // A part that was null, like the offsets of a group with members, is kept once it is known.
-  const first = useRef<Record<string, unknown>>(undefined);
-  // A dialog that opens right after the user's own change takes the identity that results from it.
-  const isEarly = useRef(true);
-  if (isEarly.current) first.current = undefined;
-  isEarly.current &&= isCatchingUp.value;
-  for (const [part, value] of Object.entries(target?.data ?? {}))
-    (first.current ??= {})[part] ??= value;
-  if (target && !first.current) return target.error?.message ?? "Waiting for the cluster.";
+  // The dialog keeps the first id of each topic, so that it never turns to a later one of that name.
+  const [firstIds] = useState(() => new Map<string, string>());
+  // Any other part is kept once it is not null, like the offsets of a group that had members.
+  const first = useRef<Record<string, unknown>>({}).current;
+  const { topics: shown, ...parts } = (target?.data ?? {}) as Partial<Targeted<"topic">["target"]>;
+  for (const [part, value] of Object.entries(parts)) first[part] ??= value;
+  const topics = shown?.map(({ topic, topicId }) => {
+    if (!firstIds.has(topic)) firstIds.set(topic, topicId);
+    return { topic, topicId: firstIds.get(topic) };
+  });
+  if (target && !target.data) return target.error?.message ?? "Waiting for the cluster.";
   if (typeof input === "string") return input;
   if (confirmName && typedName !== confirmName.trim()) return "Type the name exactly as shown.";
-  return { ...input, target: first.current };
+  return { ...input, target: target && { ...first, topics } };
 }
 
 function useSubmission<Name extends ChangeName>(props: ChangeDialogProps<Name>) {
@@ -156,7 +156,6 @@ function useSubmission<Name extends ChangeName>(props: ChangeDialogProps<Name>) 
     setRunning(true);
     setError(null);
     const result = await runChange(endpoint, input);
-    changedAtMs.value = Date.now();
     setRunning(false);
     if ("error" in result) {
       if (isClosed.current || !isShown.current) toast(result.error.message, "danger");

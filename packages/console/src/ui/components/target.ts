@@ -1,4 +1,5 @@
-import { useQuery } from "../client/hooks.ts";
+import type { Output } from "../client/calls.ts";
+import { type Query, useQuery } from "../client/hooks.ts";
 
 /**
  * Reads the `target` of a `ChangeDialog`. Call it where the topics are shown. It is refreshed as
@@ -8,4 +9,4 @@ export function useTarget(topics: readonly string[]) {
   return useQuery("topics.identify", { topics: [...new Set(topics)] }, { refreshMs: 15_000 });
 }
 
-export type TopicTarget = ReturnType<typeof useTarget>;
+export type TopicTarget = Pick<Query<Output<"topics.identify">>, "data" | "error">;

@@ -18,6 +18,7 @@ import {
   SelectField,
   Table,
   textColumn,
+  type TopicTarget,
   useTarget,
 } from "../../components/index.ts";
 import {
@@ -161,6 +162,7 @@ function StopDialog({ drain, onClose }: { drain: number | null; onClose: () => v
 
 function RunningMoves(props: Moves) {
   const { moves } = props;
+  const target = useTarget(moves.map(({ topic }) => topic));
   const [cancelling, setCancelling] = useState<PartitionMove | "all" | null>(null);
   const rowActions = actionsColumn<PartitionMove>([
     {
@@ -190,7 +192,12 @@ function RunningMoves(props: Moves) {
         }
       />
       {cancelling && (
-        <CancelDialog {...props} move={cancelling} onClose={() => setCancelling(null)} />
+        <CancelDialog
+          {...props}
+          move={cancelling}
+          target={target}
+          onClose={() => setCancelling(null)}
+        />
       )}
     </Card>
   );
@@ -213,7 +220,9 @@ function Waits({ moves }: Pick<Moves, "moves">) {
   );
 }
 
-function CancelDialog(props: Moves & { move: PartitionMove | "all"; onClose: () => void }) {
+function CancelDialog(
+  props: Moves & { move: PartitionMove | "all"; target: TopicTarget; onClose: () => void },
+) {
   const { move, moves, brokers, isBalancing, onClose } = props;
   const isAll = move === "all";
   // Topics are named instead of partitions, so that a move that ends in between is not an error.
@@ -227,7 +236,7 @@ function CancelDialog(props: Moves & { move: PartitionMove | "all"; onClose: () 
       title={isAll ? "Cancel all moves" : `Cancel the move of ${partitionName(move)}`}
       action={isAll ? "Cancel the moves" : "Cancel the move"}
       endpoint="moves.cancel"
-      target={useTarget(topics)}
+      target={props.target}
       input={partitions.length > 0 ? { partitions } : "These moves have ended."}
       command={cli("partition cancel", operands, { all: isAll })}
       warning="A partition returns to its original replicas, and the new copies are deleted."

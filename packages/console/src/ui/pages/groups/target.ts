@@ -12,7 +12,7 @@ export function useGroupTarget({ partitions, members }: Group) {
   const committed = partitions.flatMap(({ topic, partition, offset }) =>
     offset === null ? [] : [{ topic, partition, offset }],
   );
-  const ids = useTarget(committed.map(({ topic }) => topic));
+  const ids = useTarget(partitions.map(({ topic }) => topic));
   const offsets = members.length === 0 ? committed : null;
   return { error: ids.error, data: ids.data && { ...ids.data, offsets } };
 }

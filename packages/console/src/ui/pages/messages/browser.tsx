@@ -18,6 +18,7 @@ import { formatCount, formatNumber } from "../../text/format.ts";
 import { ColumnPicker } from "./columns.tsx";
 import { describeDeleted, describeUndecoded } from "./export-result.ts";
 import { MessageTable, MissingRecords } from "./message-table.tsx";
+import { shownTopic } from "./shown-messages.ts";
 import {
   currentOrigin,
   hasConditions,
@@ -94,6 +95,7 @@ function usePage(request: PageInput) {
   };
   const stream = useStream("messages.page", input, {
     onItem: (update) => {
+      shownTopic.value = { topic: request.view.topic, topicId: update.topicId };
       const rows = [...(latest.current?.rows ?? []), ...update.rows];
       latest.current = { ...combine(earlier.current, update), rows };
       setProgress(latest.current);

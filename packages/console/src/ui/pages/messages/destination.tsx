@@ -1,6 +1,8 @@
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
+import { useDebounced } from "../../client/hooks.ts";
 import { FieldRow, NameField, TextField } from "../../components/index.ts";
+import { useMessagesTarget } from "./shown-messages.ts";
 
 export interface DialogHandlers {
   readonly onDone: () => void;
@@ -20,6 +22,8 @@ export interface Home {
 export function useDestination(home: Home) {
   const [topic, setTopic] = useState(home.topic);
   const [typed, setTyped] = useState<string | null>(null);
+  const settled = useDebounced(topic);
+  const identity = useMessagesTarget([settled]);
   const resolve = ({ hasNewKey }: { hasNewKey: boolean }) => {
     const isHome = topic === home.topic && !hasNewKey;
     const partition = typed ?? (isHome ? String(home.partition ?? "") : "");
@@ -38,6 +42,7 @@ export function useDestination(home: Home) {
     );
     return {
       destination: { topic, partition: partition === "" ? undefined : Number(partition) },
+      target: settled === topic ? identity : { data: undefined, error: null },
       fields,
     };
   };

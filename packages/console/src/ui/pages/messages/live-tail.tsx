@@ -14,7 +14,9 @@ import {
 } from "../../components/index.ts";
 import { formatCount, formatNumber, formatRate } from "../../text/format.ts";
 import { ColumnPicker } from "./columns.tsx";
+import { describeDeleted } from "./export-result.ts";
 import { MessageTable, MissingRecords } from "./message-table.tsx";
+import { shownTopic } from "./shown-messages.ts";
 import { hasConditions, type View } from "./url-state.ts";
 
 const rowsMax = 1_000;
@@ -27,10 +29,11 @@ interface Tail {
   readonly rows: readonly Row[];
   readonly skippedOffsets: number;
   readonly olderOffsets: number;
+  readonly deleted: TailUpdate["deleted"];
   readonly recent: readonly TailUpdate[];
 }
 
-const emptyTail: Tail = { rows: [], skippedOffsets: 0, olderOffsets: 0, recent: [] };
+const emptyTail: Tail = { rows: [], skippedOffsets: 0, olderOffsets: 0, deleted: [], recent: [] };
 
 /** Shows records as they arrive. Its parent must change its `key` prop whenever `view` changes. */
 export function LiveTail({ view }: { view: View }) {
@@ -41,14 +44,16 @@ export function LiveTail({ view }: { view: View }) {
   const stream = useStream("messages.tail", input, {
     onItem: (update) => {
       cursor.current = update.cursor;
+      shownTopic.value = { topic: view.topic, topicId: update.topicId };
       if (update.isRecreated) {
         setRecreated(true);
         setTail(emptyTail);
       }
-      setTail(({ rows, skippedOffsets, olderOffsets, recent }) => ({
+      setTail(({ rows, skippedOffsets, olderOffsets, deleted, recent }) => ({
         rows: update.rows.length === 0 ? rows : [...update.rows, ...rows].slice(0, rowsMax),
         skippedOffsets: skippedOffsets + update.skippedOffsets,
         olderOffsets: olderOffsets + update.olderOffsets,
+        deleted: [...deleted, ...update.deleted],
         recent: [...recent, update].slice(-recentEventsMax),
       }));
     },
@@ -101,12 +106,13 @@ export function LiveTail({ view }: { view: View }) {
 }
 
 /** Says which of the selected records the tail may lack. */
-function Omissions({ tail: { skippedOffsets, olderOffsets, rows } }: { tail: Tail }) {
+function Omissions({ tail: { skippedOffsets, olderOffsets, deleted, rows } }: { tail: Tail }) {
   const older = formatCount(olderOffsets, "older offset");
   const texts = [
     skippedOffsets > 0 && `${formatCount(skippedOffsets, "record")} skipped so far.`,
     rows.length === rowsMax && `Only the newest ${formatNumber(rowsMax)} are kept.`,
     olderOffsets > 0 && `The tail stopped looking back, and left ${older} unread.`,
+    describeDeleted(deleted),
   ];
   return <span class="muted">{texts.filter(Boolean).join(" ")}</span>;
 }

@@ -15,7 +15,7 @@ import { ProduceDialog } from "./produce-dialog.tsx";
 import { RecordDialog } from "./record-dialog.tsx";
 import { RedriveDialog } from "./redrive-dialog.tsx";
 import { SelectionSummary } from "./selection.tsx";
-import { shownMessages } from "./shown-messages.ts";
+import { shownMessages, shownTopic } from "./shown-messages.ts";
 import {
   checkParameters,
   currentRecord,
@@ -45,6 +45,7 @@ export function MessagesPage({ topic }: { topic: string }) {
 
 function forgetTopic(): void {
   shownMessages.value = [];
+  shownTopic.value = null;
   requestedColumns.value = [];
 }
 

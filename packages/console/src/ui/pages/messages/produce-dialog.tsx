@@ -2,14 +2,7 @@ import { cli, withInput } from "@sordini/base/commands";
 import { useState } from "preact/hooks";
 import type { Input } from "../../client/calls.ts";
 import { useDebounced, useQuery } from "../../client/hooks.ts";
-import {
-  ChangeDialog,
-  Dialog,
-  ErrorNotice,
-  Notice,
-  QueryView,
-  useTarget,
-} from "../../components/index.ts";
+import { ChangeDialog, Dialog, ErrorNotice, Notice, QueryView } from "../../components/index.ts";
 import { type Content, ContentField, TooLong } from "./content-field.tsx";
 import {
   describeAudience,
@@ -50,7 +43,7 @@ export function EditDialog({ source, ...props }: DialogHandlers & Home & { sourc
 /** Produces a new record, or an edited copy of `original`. */
 export function ProduceDialog(props: ProduceDialogProps) {
   const { original } = props;
-  const { form, parts, setHeaders, draft, destination, fields, schemas, plain } = useForm(props);
+  const { form, parts, setHeaders, draft, schemas, plain, destination, ...to } = useForm(props);
   const request = { topic: destination.topic, draft, source: original?.source };
   const current = JSON.stringify(parts.key.isLoading || parts.value.isLoading ? null : request);
   const settled = useDebounced(current);
@@ -74,7 +67,7 @@ export function ProduceDialog(props: ProduceDialogProps) {
       title={original ? editTitle : "Produce a record"}
       action="Produce"
       endpoint="messages.produce"
-      target={useTarget([props.topic])}
+      target={to.target}
       input={confirm()}
       command={encoded.data ? withInput(encoded.data.jsonLine, produce) : produce}
       warning={
@@ -114,7 +107,7 @@ export function ProduceDialog(props: ProduceDialogProps) {
       )}
       {confirmation.notice}
       <HeaderFields headers={form.headers} onChange={setHeaders} />
-      {fields}
+      {to.fields}
     </ChangeDialog>
   );
 }
@@ -132,8 +125,7 @@ function Explanation({ source, form }: { source: Source; form: Form }) {
 const none: Content = { encoding: "none", text: "" };
 
 function useForm({ original, ...home }: ProduceDialogProps) {
-  const target = useDestination(home);
-  const { topic } = target;
+  const { topic, resolve } = useDestination(home);
   const schemas = useTopicSchemas(topic);
   const key = useContent(schemas.key, { topic, side: "key" }, original?.key);
   const value = useContent(schemas.value, { topic, side: "value" }, original?.value);
@@ -147,10 +139,10 @@ function useForm({ original, ...home }: ProduceDialogProps) {
     headers,
   };
   const draft = editOf(form, original);
-  const { destination, fields } = target.resolve({ hasNewKey: draft.key !== undefined });
+  const choice = resolve({ hasNewKey: draft.key !== undefined });
   const plain = sides.filter((side) => {
     if (draft[side] === undefined && original?.framed.includes(side)) return false;
     return form[side]?.encoding !== "schema" && form[side]?.encoding !== "none";
   });
-  return { form, parts: { key, value }, setHeaders, draft, destination, fields, schemas, plain };
+  return { form, parts: { key, value }, setHeaders, draft, schemas, plain, ...choice };
 }

@@ -8,10 +8,10 @@ import {
   Notice,
   QueryView,
   NameField,
-  useTarget,
 } from "../../components/index.ts";
 import { formatCount } from "../../text/format.ts";
 import { useRecipients } from "./recipients.tsx";
+import { useMessagesTarget } from "./shown-messages.ts";
 import { openDialog, type View } from "./url-state.ts";
 
 type Summary = Output<"messages.redrive">;
@@ -48,7 +48,7 @@ export function RedriveDialog({ view }: { view: View }) {
       title="Redrive all dead letters"
       action="Redrive all"
       endpoint="messages.redrive"
-      target={useTarget([topic])}
+      target={useMessagesTarget([topic, to ?? topic, ...allowedTopics])}
       input={confirm()}
       command={cli("topic redrive", [topic], {
         to,

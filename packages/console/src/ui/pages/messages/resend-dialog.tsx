@@ -1,7 +1,7 @@
 import { cli, pipe, withInput } from "@sordini/base/commands";
 import type { Message } from "../../../api/messages/model.ts";
 import type { Input, Output } from "../../client/calls.ts";
-import { ChangeDialog, Notice, useTarget } from "../../components/index.ts";
+import { ChangeDialog, Notice } from "../../components/index.ts";
 import {
   describeAudience,
   describeStored,
@@ -20,7 +20,7 @@ export function ResendDialog(
   },
 ) {
   const { source, original, letter } = props;
-  const { destination, fields } = useDestination(letter ?? source).resolve({ hasNewKey: false });
+  const { destination, ...to } = useDestination(letter ?? source).resolve({ hasNewKey: false });
   const { topic } = destination;
   const plain = sides.filter((side) => original[side] !== null && !original[side]?.hasSchemaId);
   const record = { topic, source: { ...source, isDeadLetter: Boolean(letter) } };
@@ -48,7 +48,7 @@ export function ResendDialog(
       title={letter ? "Resend the dead letter" : "Resend the record"}
       action="Resend"
       endpoint="messages.resend"
-      target={useOriginTarget((letter ?? source).topic, source.topic)}
+      target={to.target}
       input={confirmation.obstacle ?? (isReady ? input : "Resolve the warning above.")}
       // No command sends a single copy to one group.
       command={recipient === null ? command : []}
@@ -69,7 +69,7 @@ export function ResendDialog(
           If a header's name has invalid UTF-8, U+FFFD replaces those bytes in the copy.
         </Notice>
       )}
-      {fields}
+      {to.fields}
       {isReturned && fieldsFor(idleGroups)}
       {needsAllGroups && (
         <Notice tone="warning">
@@ -116,10 +116,4 @@ function LetterExplanation({ group, isRefused }: { group: string | null; isRefus
       The dead letter stays, so a later redrive can send it again.
     </p>
   );
-}
-
-/** A letter can go to another topic, even if the one that it came from is deleted or hidden. */
-function useOriginTarget(originTopic: string, shownTopic: string) {
-  const [origin, shown] = [useTarget([originTopic]), useTarget([shownTopic])];
-  return origin.error?.status === 403 || origin.error?.status === 404 ? shown : origin;
 }

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import type { Message } from "../../../api/messages/model.ts";
 import type { Input } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
-import { Button, Dialog, QueryView } from "../../components/index.ts";
+import { Button, Dialog, QueryView, useTarget } from "../../components/index.ts";
 import { JobDialog } from "../queues/job-dialog.tsx";
 import type { DialogHandlers } from "./destination.tsx";
 import { EditDialog } from "./produce-dialog.tsx";
@@ -19,9 +19,17 @@ export function ResendLetterDialog({ source, message, isEditing, ...handlers }: 
   const query = useQuery("messages.deadLetter", source, { refreshMs: null });
   const [wantsCopy, setWantsCopy] = useState(false);
   const { job, copy } = query.data ?? {};
+  const target = useTarget(job ? [job.queue.topic] : []);
   if (job && !wantsCopy && !isEditing) {
     return (
-      <JobDialog action="retry" queue={job.queue} id={job.id} handle={job.handle} {...handlers}>
+      <JobDialog
+        action="retry"
+        queue={job.queue}
+        id={job.id}
+        handle={job.handle}
+        target={target}
+        {...handlers}
+      >
         {copy && (
           <div>
             <Button small onClick={() => setWantsCopy(true)}>

@@ -2,7 +2,7 @@ import { cli } from "@sordini/base/commands";
 import { ChevronsUp, RotateCw, Trash2 } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import type { Input } from "../../client/calls.ts";
-import { ChangeDialog, useTarget } from "../../components/index.ts";
+import { ChangeDialog, type TopicTarget } from "../../components/index.ts";
 import { outlookOf } from "./outlook.ts";
 
 export type JobAction = Input<"jobs.change">["action"];
@@ -14,6 +14,7 @@ export const jobActions = {
 } as const;
 
 interface JobDialogProps extends Input<"jobs.change"> {
+  readonly target: TopicTarget;
   readonly isRepeating?: boolean;
   readonly onDone: () => void;
   readonly onClose: () => void;
@@ -28,7 +29,7 @@ export function JobDialog({
   handle,
   isRepeating,
   children,
-  ...handlers
+  ...rest
 }: JobDialogProps) {
   const { label, success } = jobActions[action];
   const loss = isRepeating ? "The job stops repeating." : "The job will not run.";
@@ -37,12 +38,11 @@ export function JobDialog({
       title={`${label} the job`}
       action={`${label} job`}
       endpoint="jobs.change"
-      target={useTarget([queue.topic])}
       input={{ action, queue, id, handle }}
       command={cli(`queue ${action}`, [queue.topic, id], { group: queue.group })}
       warning={action === "remove" ? `${loss} This cannot be undone.` : undefined}
       success={({ delivery }) => (delivery ? `${success} ${outlookOf(delivery)}` : success)}
-      {...handlers}
+      {...rest}
     >
       {action === "retry" && (
         <p>

@@ -76,6 +76,7 @@ export function JobList({ queue, state, workers, actions }: JobListProps) {
         <JobDialog
           action={change.action}
           queue={queue}
+          target={{ data: page?.target, error: query.error }}
           id={change.job.id}
           handle={change.job.handle}
           isRepeating={change.job.cron !== null}

@@ -26,6 +26,8 @@ import { Settings } from "./settings.tsx";
 type Versions = Output<"schemas.versions">;
 type Version = Output<"schemas.version">;
 
+const showList = () => navigate(link("schemas"));
+
 export function SubjectPage({ subject }: ViewProps<"subject">) {
   const versions = useQuery("schemas.versions", { subject });
   const topic = useQuery("schemas.topic", { subject }, { refreshMs: null }).data;
@@ -33,11 +35,10 @@ export function SubjectPage({ subject }: ViewProps<"subject">) {
   const latest = all.findLast(({ deleted }) => !deleted) ?? all.at(-1);
   const version = Number(urlParameter("version")) || latest?.version;
   const listed = all.find((each) => each.version === version);
-  const selected = useQuery("schemas.version", version ? { subject, version } : null);
+  const selected = useVersion(subject, version);
+  const newest = useVersion(subject, all.at(-1)?.version);
   const [dialog, setDialog] = useState<"register" | "deleteSubject" | "deleteVersion" | null>(null);
   const onClose = () => setDialog(null);
-  const showList = () => navigate(link("schemas"));
-
   const actions = latest && (
     <>
       <Button icon={Trash2} onClick={() => setDialog("deleteSubject")}>
@@ -78,6 +79,7 @@ export function SubjectPage({ subject }: ViewProps<"subject">) {
       {dialog === "deleteSubject" && latest && (
         <DeleteDialog
           subject={subject}
+          shown={newest}
           isSoftDeleted={latest.deleted}
           onRemoved={showList}
           onClose={onClose}
@@ -87,6 +89,7 @@ export function SubjectPage({ subject }: ViewProps<"subject">) {
         <DeleteDialog
           subject={subject}
           version={listed.version}
+          shown={selected}
           isSoftDeleted={listed.deleted}
           onRemoved={all.length > 1 ? () => navigate(link("subject", { subject })) : showList}
           onClose={onClose}
@@ -94,6 +97,10 @@ export function SubjectPage({ subject }: ViewProps<"subject">) {
       )}
     </Page>
   );
+}
+
+function useVersion(subject: string, version: number | undefined) {
+  return useQuery("schemas.version", version ? { subject, version } : null);
 }
 
 function TopicLink({ subject, topic }: { subject: string; topic: string }) {
@@ -136,7 +143,7 @@ function VersionPicker(props: { all: Versions; shown: number | undefined; onDele
 function VersionView({ version }: { version: Version }) {
   const { subject, schemaType, id, references, referrers } = version;
   const since = Number(urlParameter("since"));
-  const older = useQuery("schemas.version", since ? { subject, version: since } : null);
+  const older = useVersion(subject, since);
   const items = {
     Type: typeLabels[schemaType],
     "Schema id": id,
