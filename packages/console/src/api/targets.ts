@@ -38,7 +38,8 @@ export function topicIdOf({ topic, target }: { topic: string } & Targeted<"topic
   return target.topics.find((each) => each.topic === topic)?.topicId as string;
 }
 
-type Named = string | { readonly topic: string };
+/** A row without a topic is a partition of the input's `topic`. */
+type Named = string | { readonly topic?: string };
 
 /** These are all the fields in which an input may name the topics that it changes. */
 type TopicChange = Targeted<"topic"> &
@@ -47,7 +48,7 @@ type TopicChange = Targeted<"topic"> &
 type GroupChange = TopicChange & Targeted<"group"> & { readonly group: string };
 type SubjectChange = Targeted<"subject"> & { readonly subject: string; readonly version?: number };
 
-const nameOf = (named: Named) => (typeof named === "string" ? named : named.topic);
+const nameOf = (named?: Named) => (typeof named === "string" ? named : named?.topic);
 
 /** Throws unless the target covers the change, and is still what the page has shown. */
 export async function refuseRecreated(client: ClientApi, kind: TargetKind, input: unknown) {
@@ -60,9 +61,9 @@ export async function refuseRecreated(client: ClientApi, kind: TargetKind, input
 async function refuseOtherTopics(admin: Admin, { target, ...input }: TopicChange) {
   const shown = new Map(target.topics.map(({ topic, topicId }) => [topic, topicId]));
   const lists = [input.topics, input.allowedTopics, input.partitions, input.offsets];
-  for (const named of [input.topic, input.to, input.queue, ...lists].flat()) {
-    if (named === undefined || shown.has(nameOf(named))) continue;
-    throw new EndpointError(`The target lacks the topic "${nameOf(named)}".`);
+  for (const name of [input.topic, input.to, input.queue, ...lists].flat().map(nameOf)) {
+    if (name === undefined || shown.has(name)) continue;
+    throw new EndpointError(`The target lacks the topic "${name}".`);
   }
   for (const { topic, topicId } of (await identify(admin, [...shown.keys()])).topics) {
     if (shown.get(topic) !== topicId) throw refusal(`topic "${topic}" was created again`);
