@@ -36,7 +36,7 @@ describeConsole("the reset of a group", {}, (fixture) => {
     await dialog.getByText("The group will skip up to 2 records.").waitFor();
     await commit(fixture, "archive", { topic: "invoices", offset: 3 });
     await dialog.getByRole("button", { name: "Reset offsets" }).click();
-    await dialog.getByText("was created again or has committed other offsets").waitFor();
+    await dialog.getByText("the offset of invoices-0 has changed from 8 to 3").waitFor();
     await dialog.getByText("The group will skip up to 7 records.").waitFor();
     expect(await offsetsOf(fixture, "archive")).toEqual([3]);
   });
