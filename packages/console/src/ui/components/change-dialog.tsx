@@ -123,7 +123,7 @@ function useRequest<Name extends ChangeName>(
   { input, target, confirmName }: ChangeDialogProps<Name> & { target?: Shown<unknown> | undefined },
   typedName: string,
 ): Input<Name> | string {
-  // The dialog keeps the first id of each topic, so that it never turns to a later one of that name.
+  // The dialog keeps the first id of each topic, and never turns to a later one of that name.
   const [firstIds] = useState(() => new Map<string, string>());
   // Any other part is kept once it is not null, like the offsets of a group that had members.
   const first = useRef<Record<string, unknown>>({}).current;

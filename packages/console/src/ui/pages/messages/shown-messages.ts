@@ -8,7 +8,7 @@ export const shownMessages = signal<readonly Message[]>([]);
 /** The topic whose records the list or the tail shows. */
 export const shownTopic = signal<{ topic: string; topicId: string } | null>(null);
 
-/** Identifies the listed topic as it was listed, and any other as it is when the user chooses it. */
+/** Identifies the listed topic as it was listed, and any other as it is when it is chosen. */
 export function useMessagesTarget(names: readonly string[]): TopicTarget {
   const { data, error } = useTarget(names);
   const shown = shownTopic.peek();
