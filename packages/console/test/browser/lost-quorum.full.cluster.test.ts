@@ -96,7 +96,7 @@ async function expectOutOfDate(view: View, page: Page, survivor: string): Promis
   expect({ view, claims: await findClaims(page) }).toEqual({ view, claims: [] });
   // The banner has the cause, so nothing may blame the broker that runs, or the configuration.
   const blame = new RegExp(
-    `(Broker 1|${survivor}) did not|advertised\\.listeners|Lost the connection`,
+    `(Broker 1|${survivor}) did not|advertises an address|Lost the connection`,
   );
   await expect.poll(() => textOf(page), { ...patient, message: view }).not.toMatch(blame);
 }
