@@ -56,6 +56,17 @@ export function json(schema?: StandardSchema): Serde<unknown> {
   return standardJson(schema);
 }
 
+/**
+ * Returns the format of `bytes`, `string` and `json()`, and null for any other serde. These run no
+ * code of the application, so a consumer may decode them before they are read.
+ */
+export function plainFormatOf(serde: Serde<unknown>): "bytes" | "string" | "json" | null {
+  if (serde.preparation !== undefined) return null;
+  if (serde.deserialize === fromJson) return "json";
+  if (serde.deserialize === textOf) return "string";
+  return serde.deserialize === bytes.deserialize ? "bytes" : null;
+}
+
 type TypesOf<S extends StandardSchema> = NonNullable<S["~standard"]["types"]>;
 type InputOf<S extends StandardSchema> = TypesOf<S>["input"];
 type OutputOf<S extends StandardSchema> = TypesOf<S>["output"];

@@ -55,8 +55,9 @@ export type RecordsOf<S extends Source | RegExp> =
     : never;
 
 /**
- * A consumed record. The key, value and headers are decoded on first access. Byte arrays are views
- * that keep their whole batch in memory, so copy any that you keep for long.
+ * A consumed record. Reading a key, value or header that cannot be decoded throws. `string` and
+ * `json()` decode every record, and other serdes only on first access. Byte arrays are views that
+ * keep their whole batch in memory, so copy any that you keep for long.
  */
 export interface ConsumedRecord<Key = Uint8Array, Value = Uint8Array, Name extends string = string>
   extends TopicPartition {

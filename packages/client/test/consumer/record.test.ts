@@ -57,6 +57,32 @@ test("a value is decoded once, on first access", async () => {
   expect(deserialize).toHaveBeenCalledOnce();
 });
 
+test.each([
+  ["", '""', ""],
+  ["\ufeffü", '"\ufffd"', "\ufffd"],
+  ["\ufffd", "9007199254740993", 9007199254740993n],
+  [null, null, null],
+])("the plain serdes read the key %j and the value %j exactly", async (key, text, value) => {
+  const { record } = await consumed(typed, { key, value: text });
+  expect({ ...record }).toMatchObject({ key, value });
+});
+
+test.each(["", "{", Uint8Array.of(34, 255, 34)])(
+  "the bad value %j fails only when it is read",
+  async (value) => {
+    const { record } = await consumed(typed, { key: "k", value });
+    expect(record.key).toBe("k");
+    expect(Object.keys(record)).toEqual([...Object.keys(location), "key", "value", "headers"]);
+    expect(() => record.value).toThrow(/^Cannot deserialize the value of t-0 at offset 0/);
+  },
+);
+
+test("a key that is not UTF-8 fails only when it is read", async () => {
+  const { record } = await consumed(typed, { key: Uint8Array.of(255), value: "1" });
+  expect(record.value).toBe(1);
+  expect(() => record.key).toThrow(/not valid UTF-8/);
+});
+
 test("a record that cannot be decoded can be logged", async () => {
   const { record } = await consumed(typed, { value: "{oops" });
   expect(() => record.value).toThrow(SerializationError);
