@@ -1,7 +1,8 @@
 import { gzipSync, zstdCompressSync } from "node:zlib";
 import { MalformedError } from "@sordini/base";
+import { nodeCompression, zlibOutputOptions } from "@sordini/compression";
 import { describe, expect, test } from "vitest";
-import { decompressOffLoop, isForOffLoop } from "../src/runtime/off-loop.ts";
+import { compressOffLoop, decompressOffLoop, isForOffLoop } from "../src/runtime/off-loop.ts";
 
 const parts = ["carrier=SK ".repeat(9000), "origin=OSL ".repeat(9000)];
 const whole = parts.join("");
@@ -30,4 +31,17 @@ test("a small block with many zstd frames goes to the thread pool", async () => 
   expect(isForOffLoop("zstd", few)).toBe(false);
   expect(isForOffLoop("zstd", many)).toBe(true);
   expect(await decompressOffLoop("zstd", { bytes: many, bytesMax: 1000 })).toHaveLength(1000);
+});
+
+test.each(["gzip", "zstd"] as const)("%s from the thread pool is read back", async (codec) => {
+  const bytes = await compressOffLoop(codec, Buffer.from(whole));
+  expect(String(nodeCompression.decompress(codec, bytes, { bytesMax }))).toBe(whole);
+  expect(String(await decompressOffLoop(codec, { bytes, bytesMax }))).toBe(whole);
+});
+
+test("a gzip block that declares 4 GiB is refused as corrupt", async () => {
+  const bytes = gzipSync(whole);
+  bytes.fill(255, bytes.length - 4);
+  expect(zlibOutputOptions("gzip", bytes, 2 ** 32).chunkSize).toBeLessThan(bytesMax);
+  await expect(decompressOffLoop("gzip", { bytes, bytesMax })).rejects.toThrow(/length check/);
 });

@@ -80,7 +80,7 @@ function decompress(
     case "none":
       return bytes;
     case "gzip":
-      return withZlib(() => gunzipSync(bytes, { maxOutputLength: limits.bytesMax }));
+      return withZlib(() => gunzipSync(bytes, zlibOutputOptions(codec, bytes, limits.bytesMax)));
     case "snappy":
       return snappyDecompress(bytes, limits, limits.native);
     case "lz4":
@@ -104,8 +104,7 @@ function zstdDecompress(bytes: Uint8Array, { bytesMax }: { bytesMax: number }): 
   const framesMax = Math.min(Math.max(bytesMax / zstdFrameBytes, zstdFramesMin), zstdFramesMax);
   for (const frame of zstdFrames(bytes, framesMax)) {
     const declared = zstdContentBytes(frame);
-    const chunkSize = zstdChunkBytes(frame, { declared, bytesMax: remainingBytes });
-    const options = { maxOutputLength: Math.max(1, remainingBytes), chunkSize, params };
+    const options = { params, ...zlibOutputOptions("zstd", frame, remainingBytes) };
     const part = withZlib(() => zlib.zstdDecompressSync(frame, options));
     if (part.length > remainingBytes)
       throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
@@ -120,17 +119,30 @@ function zstdDecompress(bytes: Uint8Array, { bytesMax }: { bytesMax: number }): 
 }
 
 /**
- * Returns the size of zlib's output chunks. If one chunk holds the declared size, zstd needs no
- * window buffer and Node concatenates nothing, which halves the time. The extra byte keeps Node
- * from allocating a second chunk.
+ * Returns the options with which zlib decompresses a gzip payload or a zstd frame. If one chunk
+ * holds the declared size, zstd needs no window buffer, Node concatenates nothing, and the thread
+ * pool gets one job. The extra byte keeps Node from allocating a second chunk.
  */
-function zstdChunkBytes(
-  frame: Uint8Array,
-  { declared, bytesMax }: { readonly declared: number | undefined; readonly bytesMax: number },
-): number {
-  if (declared === undefined) return constants.Z_DEFAULT_CHUNK;
-  const plausible = Math.max(frame.length * plausibleExpansionMax, constants.Z_DEFAULT_CHUNK);
-  return Math.max(Math.min(declared, plausible, bytesMax) + 1, constants.Z_MIN_CHUNK);
+export function zlibOutputOptions(
+  codec: "gzip" | "zstd",
+  bytes: Uint8Array,
+  bytesMax: number,
+): { readonly maxOutputLength: number; readonly chunkSize: number } {
+  const declared = codec === "zstd" ? zstdContentBytes(bytes) : lastGzipMemberBytes(bytes);
+  const { Z_DEFAULT_CHUNK, Z_MIN_CHUNK } = constants;
+  // A declared size is only a hint. The last of several gzip members may even be empty.
+  const isUsable = declared !== undefined && 2 * declared >= bytes.length;
+  const expected = isUsable ? declared : Math.max(2 * bytes.length, Z_DEFAULT_CHUNK);
+  const plausible = Math.max(bytes.length * plausibleExpansionMax, Z_DEFAULT_CHUNK);
+  return {
+    maxOutputLength: Math.max(1, bytesMax),
+    chunkSize: Math.max(Math.min(expected, plausible, bytesMax) + 1, Z_MIN_CHUNK),
+  };
+}
+
+/** A gzip member ends with its decompressed size (RFC 1952, 2.3.1). */
+function lastGzipMemberBytes(bytes: Uint8Array): number | undefined {
+  return bytes.length < 4 ? undefined : asBuffer(bytes).readUInt32LE(bytes.length - 4);
 }
 
 /** Runs a zlib call, and converts its errors into those that `Compression` specifies. */

@@ -8,7 +8,8 @@ import type { NativeCodecs } from "./native-codecs.ts";
 // format.
 const xerialMagic = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00];
 const xerialHeaderBytes = 16; // magic, version, oldest compatible version
-const xerialBlockBytes = 32 * 1024;
+/** Readers accept any size. A batch in one block is smaller, and is read without a copy. */
+const xerialBlockBytes = 1 << 20;
 
 /** Compresses `bytes` into a xerial stream. `compressBlock` must return one raw snappy block. */
 export function snappyCompress(

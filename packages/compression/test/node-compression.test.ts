@@ -119,8 +119,8 @@ describe("snappy", () => {
     );
   });
 
-  test("is written as xerial's stream of 32 KiB blocks", () => {
-    const compressed = Buffer.from(nodeCompression.compress("snappy", new Uint8Array(40_000)));
+  test("is written as xerial's stream of 1 MiB blocks", () => {
+    const compressed = Buffer.from(nodeCompression.compress("snappy", new Uint8Array(1_100_000)));
     expect(compressed.subarray(0, 16).toString("hex")).toBe("82534e41505059000000000100000001");
     const firstBlockEnd = 20 + compressed.readInt32BE(16);
     expect(firstBlockEnd + 4 + compressed.readInt32BE(firstBlockEnd)).toBe(compressed.length);

@@ -8,8 +8,8 @@ import {
   codecNumber,
   type CompressionCodec,
 } from "@sordini/records";
-import { inlineDecompressedBytesMax, nodeCompression } from "@sordini/compression";
-import { compressOffLoop, hasOffLoopForm } from "../runtime/off-loop.ts";
+import { nodeCompression } from "@sordini/compression";
+import { compressOffLoop, isCompressedOffLoop } from "../runtime/off-loop.ts";
 
 /** An encoded batch without its sequence number and CRC. It may still be compressing. */
 export type EncodedBatch =
@@ -21,7 +21,7 @@ export type EncodedBatch =
  * compressed on the thread pool, and all others synchronously.
  */
 export function encodeBatch(builder: BatchBuilder, codec: CompressionCodec): EncodedBatch {
-  if (builder.sizeBytes < inlineDecompressedBytesMax || !hasOffLoopForm(codec)) {
+  if (!isCompressedOffLoop(codec, builder.sizeBytes)) {
     const compressWith = { codec, compression: nodeCompression };
     return { bytes: builder.build({ crc32c: deferredCrc, compressWith }), plain: null };
   }

@@ -6,6 +6,7 @@ import {
   hasFewZstdFrames,
   inlineDecompressedBytesMax,
   zlibError,
+  zlibOutputOptions,
   zstdFrames,
   zstdFramesMin,
 } from "@sordini/compression";
@@ -23,8 +24,16 @@ type Codec = "gzip" | "zstd";
 const compress = { gzip: promisify(gzip), zstd: promisify(zlib.zstdCompress) };
 const decompress = { gzip: promisify(gunzip), zstd: promisify(zlib.zstdDecompress) };
 
-export function hasOffLoopForm(codec: CompressionCodec): codec is Codec {
+/** Compressing this much takes about a millisecond. For less, a thread is not worth its cost. */
+const offLoopPlainBytesMin = { gzip: 64 << 10, zstd: 256 << 10 };
+
+function hasOffLoopForm(codec: CompressionCodec): codec is Codec {
   return codec === "gzip" || codec === "zstd";
+}
+
+/** Returns true if compressing this many bytes would stall the event loop. */
+export function isCompressedOffLoop(codec: CompressionCodec, plainBytes: number): codec is Codec {
+  return hasOffLoopForm(codec) && plainBytes >= offLoopPlainBytesMin[codec];
 }
 
 /** Returns true for a block that is large or has many frames, and would stall the event loop. */
@@ -35,7 +44,11 @@ export function isForOffLoop(codec: CompressionCodec, block: Uint8Array): codec 
 }
 
 export function compressOffLoop(codec: Codec, bytes: Uint8Array): Promise<Uint8Array> {
-  return codec === "gzip" ? compress.gzip(bytes, gzipOptions) : compress.zstd(bytes, zstdOptions);
+  // Each chunk of output is a job for the thread pool, and Node's own chunks have only 16 KiB.
+  const chunkSize = Math.max(bytes.length >>> 1, constants.Z_DEFAULT_CHUNK);
+  if (codec === "gzip") return compress.gzip(bytes, { ...gzipOptions, chunkSize });
+  // The frame then declares its size, which lets a reader decompress it in one step.
+  return compress.zstd(bytes, { ...zstdOptions, chunkSize, pledgedSrcSize: bytes.length });
 }
 
 /** Rejects with DecompressedTooLargeError if the output would exceed `bytesMax`. */
@@ -47,7 +60,7 @@ export async function decompressOffLoop(
   let bytesLeft = bytesMax;
   try {
     for (const part of codec === "zstd" ? zstdFrames(bytes) : [bytes]) {
-      const plain = await decompress[codec](part, { maxOutputLength: Math.max(1, bytesLeft) });
+      const plain = await decompress[codec](part, zlibOutputOptions(codec, part, bytesLeft));
       if (plain.length > bytesLeft)
         throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
       bytesLeft -= plain.length;

@@ -98,7 +98,7 @@ describe("batches", () => {
   test.each(["gzip", "snappy", "lz4", "zstd"] as const)(
     "%s: batches stay in order when large ones are compressed on the thread pool",
     async (compression) => {
-      await using w = await setUp({ compression, batchBytes: 100_000 });
+      await using w = await setUp({ compression, batchBytes: 270_000 });
       const values = numbers(400).map((value) => value.repeat(500));
       await w.producer.sendMany(
         "t",
