@@ -12,11 +12,11 @@ import type { BrokerConnection } from "../connection/broker-connection.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import {
   bufferStallMs,
-  fetchResponseBytesMax,
   fetchWaitMsMax,
   partitionFetchBytesMax,
   shortFetchWaitMs,
   shortFetchWaitsForMs,
+  windowStallMs,
 } from "../limits.ts";
 import type { ConsumerSettings } from "../options/options.ts";
 import type { Address } from "../runtime/address.ts";
@@ -24,6 +24,7 @@ import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { AssignedPartition, Attachment } from "./assigned-partition.ts";
 import { type FetchPosition, FetchSession, isServed } from "./fetch-session.ts";
+import { FetchWindow } from "./fetch-window.ts";
 
 export interface FetchLoopEvents {
   /** Delivers a partition's offsets and its batches, if any. `release` must follow for them. */
@@ -60,17 +61,17 @@ interface Position extends FetchPosition {
 
 /**
  * Fetches from one broker on a connection of its own, one request at a time, and ahead of the
- * application for as long as the buffer has capacity. A buffer that stays full is
+ * application as far as its window allows. A window that stays full grows, and at last is
  * divided among the partitions (docs/design/sdk.md#consumer).
  */
 export class FetchLoop {
   readonly #options: FetchLoopOptions;
   readonly #session = new FetchSession<Position>();
   readonly #positions = new Map<AssignedPartition, Position>();
+  readonly #window: FetchWindow;
   /** Null once the loop has ended. */
   #connection: BrokerConnection | null;
   #inFlight: { mayWaitLong: boolean } | null = null;
-  #unreadBytes = 0;
   /** True from an assignment until the end of its tick, so that one request carries them all. */
   #isCollecting = false;
   #shortWaitsUntilMs: Millis = -Infinity;
@@ -81,6 +82,7 @@ export class FetchLoop {
 
   constructor(options: FetchLoopOptions) {
     this.#options = options;
+    this.#window = new FetchWindow(options.bufferBytes);
     this.#connection = this.#connect();
   }
 
@@ -140,10 +142,11 @@ export class FetchLoop {
     chunk: { readonly bytes: number; readonly fetchedAtMs: Millis; readonly isRead: boolean },
   ): void {
     const { readAhead } = assigned;
-    this.#unreadBytes -= chunk.bytes;
+    const nowMs = this.#options.runtime.clock.monotonicMs();
+    this.#window.release(chunk.bytes, nowMs);
     readAhead.unreadBytes -= chunk.bytes;
     if (readAhead.unreadBytes === 0) readAhead.wasServed = false;
-    const ageMs = this.#options.runtime.clock.monotonicMs() - chunk.fetchedAtMs;
+    const ageMs = nowMs - chunk.fetchedAtMs;
     if (chunk.isRead && ageMs < bufferStallMs) readAhead.limitBytes *= 2;
     this.onDemandChanged(assigned);
     this.#fetch();
@@ -169,22 +172,19 @@ export class FetchLoop {
     return connection;
   }
 
-  /** With half of the buffer per response, the next one arrives while the application reads. */
-  get #responseBytes(): number {
-    return Math.min(Math.ceil(this.#options.bufferBytes / 2), fetchResponseBytesMax);
+  /** Makes space for the partitions that have nothing, while others keep the window full. */
+  #onStalled(): void {
+    this.#stallTimer = null;
+    this.#fetchSoon();
+    if (!this.partitions.some(({ readAhead }) => readAhead.isStarved)) return;
+    if (this.#window.canGrow) this.#window.grow(this.#options.runtime.clock.monotonicMs());
+    else this.#divideBuffer();
   }
 
-  get #isFull(): boolean {
-    return this.#unreadBytes + this.#responseBytes > this.#options.bufferBytes;
-  }
-
-  /** Limits each partition to an equal portion, and evicts the rest if a partition has nothing. */
+  /** Limits each partition to an equal portion, and evicts the rest. */
   #divideBuffer(): void {
     const { bufferBytes, events } = this.#options;
     const { partitions } = this;
-    this.#stallTimer = null;
-    this.#fetchSoon();
-    if (!partitions.some(({ readAhead }) => readAhead.isStarved)) return;
     const limitBytes = Math.ceil(bufferBytes / 2 / partitions.length);
     const batchBytes = partitions.reduce(
       (max, each) => Math.max(max, each.readAhead.batchBytes),
@@ -198,7 +198,7 @@ export class FetchLoop {
     }
     // If even one batch of each partition is too much, those that were served give way.
     for (const assigned of partitions) {
-      if (this.#isFull && assigned.readAhead.wasServed) events.onEvicted(assigned);
+      if (this.#window.isFull && assigned.readAhead.wasServed) events.onEvicted(assigned);
     }
   }
 
@@ -216,14 +216,17 @@ export class FetchLoop {
     if (this.#inFlight !== null || this.#isCollecting || this.#session.isEmpty) return;
     const { settings, rack, guard, runtime, requestTimeoutMs } = this.#options;
     if (!this.#connection?.capabilities) return;
-    if (this.#isFull) {
-      this.#stallTimer ??= runtime.timers.after(bufferStallMs, () => this.#divideBuffer());
+    if (this.#window.isFull) {
+      const stallMs = this.#window.canGrow ? windowStallMs : bufferStallMs;
+      this.#stallTimer ??= runtime.timers.after(stallMs, () => this.#onStalled());
       return;
     }
     this.#stallTimer?.cancel();
     this.#stallTimer = null;
-    const maxBytes = this.#responseBytes;
-    const isShort = runtime.clock.monotonicMs() < this.#shortWaitsUntilMs;
+    const nowMs = runtime.clock.monotonicMs();
+    this.#window.onRequest(nowMs);
+    const maxBytes = this.#window.responseBytes;
+    const isShort = nowMs < this.#shortWaitsUntilMs;
     const maxWaitMs = Math.min(settings.maxWaitMs, isShort ? shortFetchWaitMs : fetchWaitMsMax);
     const session = this.#session.nextRequest();
     const body = {
@@ -285,6 +288,7 @@ export class FetchLoop {
     this.#isThrottled = response.throttleTimeMs > 0;
     const error = response.errorCode === 0 ? null : errorOf(response.errorCode, null);
     if (error === null) {
+      this.#window.onResponse(recordBytesIn(response), this.#options.runtime.clock.monotonicMs());
       for (const [position, result] of this.#session.accept(response)) {
         if (this.#connection === null) return;
         const isCurrent = this.#positions.get(position.assigned) === position;
@@ -317,7 +321,7 @@ export class FetchLoop {
       if (position.isInSession) this.#session.put(position);
       assigned.readAhead.batchBytes = largestBatchBytes;
     }
-    this.#unreadBytes += bytes.length;
+    this.#window.add(bytes.length);
     assigned.readAhead.unreadBytes += bytes.length;
     this.onDemandChanged(assigned);
     events.onFetched(assigned, result, bytes);
@@ -327,6 +331,14 @@ export class FetchLoop {
     this.close();
     this.#options.events.onClosed(error);
   }
+}
+
+function recordBytesIn({ responses }: FetchResponse): number {
+  let bytes = 0;
+  for (const { partitions } of responses) {
+    for (const { records } of partitions) bytes += records?.length ?? 0;
+  }
+  return bytes;
 }
 
 /**

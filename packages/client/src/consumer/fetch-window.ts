@@ -1,0 +1,76 @@
+import type { Millis } from "@sordini/base";
+
+/** The window with which a loop starts, and the one to which a quick network lets it shrink. */
+const initialBytes = 4 << 20;
+const bytesMin = 2 << 20;
+/** Larger responses would take long to arrive, and delay the first of their records. */
+const responseBytesMax = 4 << 20;
+/** A shorter wait is likely to be the event loop's own, which no window would avoid. */
+const waitMsMin = 10;
+const shrinkFactor = 0.9;
+/** A window keeps its size for this long after it has grown, so that it seldom causes a wait. */
+const shrinkAfterMs = 1_000;
+
+/**
+ * Decides how many bytes one fetch loop has requested or unread. Bytes that wait long leave the
+ * processor's caches and outlive the garbage collector's young generation, so the window is only as
+ * large as it must be to keep the application from waiting (docs/design/sdk.md#consumer).
+ */
+export class FetchWindow {
+  readonly #bytesMax: number;
+  #bytes: number;
+  #unreadBytes = 0;
+  #requestedAtMs: Millis = 0;
+  #emptiedAtMs: Millis = -Infinity;
+  #grewAtMs: Millis = -Infinity;
+
+  constructor(bytesMax: number) {
+    this.#bytesMax = bytesMax;
+    this.#bytes = Math.min(initialBytes, bytesMax);
+  }
+
+  /** With half of the window per response, the next one arrives while the application reads. */
+  get responseBytes(): number {
+    return Math.min(Math.ceil(this.#bytes / 2), responseBytesMax);
+  }
+
+  get isFull(): boolean {
+    return this.#unreadBytes + this.responseBytes > this.#bytes;
+  }
+
+  get canGrow(): boolean {
+    return this.#bytes < this.#bytesMax;
+  }
+
+  grow(nowMs: Millis): void {
+    this.#grewAtMs = nowMs;
+    this.#bytes = Math.min(2 * this.#bytes, this.#bytesMax);
+  }
+
+  onRequest(nowMs: Millis): void {
+    this.#requestedAtMs = nowMs;
+  }
+
+  /** Adapts the window to how long a response was waited for. Call it before `add`. */
+  onResponse(bytes: number, nowMs: Millis): void {
+    const roundTripMs = nowMs - this.#requestedAtMs;
+    const idleMs = this.#unreadBytes > 0 ? 0 : nowMs - this.#emptiedAtMs;
+    if (roundTripMs < waitMsMin) {
+      if (nowMs - this.#grewAtMs < shrinkAfterMs) return;
+      const floor = Math.min(bytesMin, this.#bytesMax);
+      this.#bytes = Math.max(Math.ceil(this.#bytes * shrinkFactor), floor);
+    } else if (idleMs >= waitMsMin && bytes >= this.responseBytes / 4) {
+      // A small response shows that the wait was for producers, and not for the network.
+      this.grow(nowMs);
+    }
+  }
+
+  add(bytes: number): void {
+    this.#unreadBytes += bytes;
+  }
+
+  release(bytes: number, nowMs: Millis): void {
+    this.#unreadBytes -= bytes;
+    if (this.#unreadBytes === 0) this.#emptiedAtMs = nowMs;
+  }
+}
