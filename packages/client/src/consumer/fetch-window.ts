@@ -7,8 +7,7 @@ const bytesMin = 2 << 20;
 const responseBytesMax = 4 << 20;
 /** A shorter wait is likely to be the event loop's own, which no window would avoid. */
 const waitMsMin = 10;
-const shrinkFactor = 0.9;
-/** A window keeps its size for this long after it has grown, so that it seldom causes a wait. */
+/** A window keeps a size for at least this long, because shrinking may cause a short wait. */
 const shrinkAfterMs = 1_000;
 
 /**
@@ -22,7 +21,7 @@ export class FetchWindow {
   #unreadBytes = 0;
   #requestedAtMs: Millis = 0;
   #emptiedAtMs: Millis = -Infinity;
-  #grewAtMs: Millis = -Infinity;
+  #resizedAtMs: Millis = -Infinity;
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
@@ -43,8 +42,7 @@ export class FetchWindow {
   }
 
   grow(nowMs: Millis): void {
-    this.#grewAtMs = nowMs;
-    this.#bytes = Math.min(2 * this.#bytes, this.#bytesMax);
+    this.#resize(2 * this.#bytes, nowMs);
   }
 
   onRequest(nowMs: Millis): void {
@@ -56,9 +54,8 @@ export class FetchWindow {
     const roundTripMs = nowMs - this.#requestedAtMs;
     const idleMs = this.#unreadBytes > 0 ? 0 : nowMs - this.#emptiedAtMs;
     if (roundTripMs < waitMsMin) {
-      if (nowMs - this.#grewAtMs < shrinkAfterMs) return;
-      const floor = Math.min(bytesMin, this.#bytesMax);
-      this.#bytes = Math.max(Math.ceil(this.#bytes * shrinkFactor), floor);
+      if (nowMs - this.#resizedAtMs < shrinkAfterMs) return;
+      this.#resize(Math.max(Math.ceil(this.#bytes / 2), bytesMin), nowMs);
     } else if (idleMs >= waitMsMin && bytes >= this.responseBytes / 4) {
       // A small response shows that the wait was for producers, and not for the network.
       this.grow(nowMs);
@@ -72,5 +69,10 @@ export class FetchWindow {
   release(bytes: number, nowMs: Millis): void {
     this.#unreadBytes -= bytes;
     if (this.#unreadBytes === 0) this.#emptiedAtMs = nowMs;
+  }
+
+  #resize(bytes: number, nowMs: Millis): void {
+    this.#bytes = Math.min(bytes, this.#bytesMax);
+    this.#resizedAtMs = nowMs;
   }
 }

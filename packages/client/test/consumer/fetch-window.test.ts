@@ -59,7 +59,7 @@ test("the window shrinks again when the link has become quick", () => {
   const window = new FetchWindow(16 * mib);
   const { endMs } = read(window, { roundTripMs: 50 });
   expect(window.canGrow).toBe(false);
-  expect(read(window, { atMs: endMs }).lateMib).toBeLessThanOrEqual(2);
+  expect(read(window, { atMs: endMs, totalMib: 1_000 }).lateMib).toBeLessThanOrEqual(2);
 });
 
 test("waiting for producers does not grow the window", () => {
