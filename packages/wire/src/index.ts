@@ -8,6 +8,7 @@ export { operationsOmitted } from "./messages/shared.ts";
 export type { Draft, Field, FieldType, Message } from "./schema.ts";
 export { firstPrivateNumber } from "./schema.ts";
 export * from "./sdk-name.ts";
+export { specialized } from "./specialize.ts";
 export * from "./stored-data.ts";
 export * from "./private/call.ts";
 export * from "./private/member-session.ts";

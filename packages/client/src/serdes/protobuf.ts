@@ -23,7 +23,8 @@ import { formatValue, invalid } from "../options/options.ts";
 import type { Serde } from "../types/serde.ts";
 import { type LocalSchema, localSchema, parseLocal } from "./local-schema.ts";
 import { checkRegistryOptions, type ReferencedSchema, type RegistryOptions } from "./options.ts";
-import { exactDecoder, toMessage } from "./protobuf-values.ts";
+import { messageDecoder } from "./protobuf-decoder.ts";
+import { messageEncoder } from "./protobuf-encoder.ts";
 import { type RegisteredFormat, registeredSerde } from "./registered.ts";
 
 export type { ReferencedSchema, RegistryOptions };
@@ -89,9 +90,7 @@ export function protobuf(
     },
   };
   const payloadSerde: Serde<object, Message> = {
-    serialize: explainingOverflow((value) =>
-      Buffer.concat([ownPath, toBinary(message, toMessage(message, value))]),
-    ),
+    serialize: explainingOverflow(messageEncoder(message, ownPath)),
     deserialize: readerOf(indexed, message),
   };
   return registeredSerde(payloadSerde, format, options);
@@ -145,19 +144,19 @@ function fromGenerated(message: DescMessage, options: ProtobufOptions): LocalMes
 
 /** Protobuf would decode almost any message as any other, so the writer's type name must match. */
 function readerOf(writer: IndexedFile, own: DescMessage): (payload: Uint8Array) => Message {
-  const decode = explainingOverflow(exactDecoder(own));
+  const decode = explainingOverflow(messageDecoder(own));
   // Resolving an index path takes as long as decoding a small message, and records repeat theirs.
   let knownPath: readonly number[] = [];
   return (payload) => {
     if (knownPath.length > 0 && knownPath.every((byte, at) => payload[at] === byte)) {
-      return decode(payload.subarray(knownPath.length));
+      return decode(payload, knownPath.length);
     }
     const { message, body } = readIndexPath(writer, payload);
     if (message.typeName !== own.typeName) {
       throw new SchemaError(`Expected a ${own.typeName}, but the record has a ${message.typeName}`);
     }
     knownPath = [...payload.subarray(0, payload.length - body.length)];
-    return decode(body);
+    return decode(payload, knownPath.length);
   };
 }
 

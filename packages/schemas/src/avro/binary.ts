@@ -1,6 +1,7 @@
 // The primitives of Avro's binary encoding. The readers and writers in `base` are not used, because
 // they represent 64-bit integers as numbers, which are exact only up to 2^53.
 import { isUtf8 } from "node:buffer";
+import { asciiText, shortTextMax } from "../ascii-text.ts";
 import { SchemaError } from "../format.ts";
 
 /** The largest payload that is encoded. Defaults can make it much larger than its JSON text. */
@@ -10,13 +11,6 @@ const quote = 0x22;
 const backslash = 0x5c;
 /** `jsonString` takes the strings of a payload up to this size from one copy of it. */
 const copiedBytesMax = 16 << 10;
-
-/** Up to this length, a loop converts ASCII text faster than a call of the UTF-8 codec does. */
-const shortTextMax = 24;
-/** An array of each short length, in which `asciiText` collects its characters. */
-const characterCodes = Array.from({ length: shortTextMax + 1 }, (_, length) =>
-  Array.from({ length }, () => 0),
-);
 
 /** Converts between a bigint and its two 32-bit halves, because arithmetic on bigints is slow. */
 const halves = new DataView(new ArrayBuffer(8));
@@ -133,18 +127,6 @@ export class AvroReader {
       `The data does not match its Avro schema at byte ${position}: ${reason}`,
     );
   }
-}
-
-/** Returns null unless the bytes are a short ASCII text. */
-function asciiText(bytes: Uint8Array, start: number, length: number): string | null {
-  if (length > shortTextMax) return null;
-  const codes = characterCodes[length] as number[];
-  for (let index = 0; index < length; index++) {
-    const byte = bytes[start + index] as number;
-    if (byte >= 0x80) return null;
-    codes[index] = byte;
-  }
-  return String.fromCharCode(...codes);
 }
 
 export class AvroWriter {

@@ -12,6 +12,7 @@ import { compareFiles } from "./compatibility.ts";
 import { compileProto, isSerialized } from "./compile.ts";
 import { printProto, type SourceDetails } from "./print.ts";
 
+export { asciiText } from "../ascii-text.ts";
 export { isBuiltInImport } from "./built-in.ts";
 export { selectMessage } from "./codec.ts";
 export { type CompiledSchema, compileProto } from "./compile.ts";
