@@ -89,38 +89,50 @@ function isInstance(object: object): boolean {
   return ![Object.prototype, null].includes(Object.getPrototypeOf(object));
 }
 
-/** Lists the objects of `value` together with the objects that `other` has at the same paths. */
-export function pairsOf(value: unknown, other: unknown): Pair[] {
-  const pairs: Pair[] = [];
-  const visit = (object: unknown, counterpart: unknown, path: Pair["path"]): void => {
+/** What a value has in the objects for which another value has an object at the same path. */
+export interface Survey {
+  /** The objects that have a `toJSON`. */
+  readonly models: Pair[];
+  /** The defined fields that pass a test. By default, those are the ones that were left out. */
+  readonly fields: Fields[];
+}
+
+export function survey(value: unknown, other: unknown, test = isLeftOut): Survey {
+  const found: Survey = { models: [], fields: [] };
+  const path: Pair["path"] = [];
+  const visit = (object: unknown, counterpart: unknown): void => {
     checkDepth(path.length);
     if (Array.isArray(object) && Array.isArray(counterpart)) {
       for (let index = 0; index < counterpart.length; index++) {
         if (typeof counterpart[index] !== "object") continue;
-        visit(object[index], counterpart[index], [...path, index]);
+        path.push(index);
+        visit(object[index], counterpart[index]);
+        path.pop();
       }
     } else if (isRecord(object) && isRecord(counterpart)) {
-      pairs.push({ path, object, counterpart });
+      if (hasToJson(object)) found.models.push({ path: [...path], object, counterpart });
+      const names = namesOf(object, counterpart, test);
+      if (names !== undefined) found.fields.push({ path: [...path], object, names });
       if (hasToJson(counterpart)) return;
       for (const name in counterpart) {
         if (typeof counterpart[name] !== "object") continue;
-        visit(object[name], counterpart[name], [...path, name]);
+        path.push(name);
+        visit(object[name], counterpart[name]);
+        path.pop();
       }
     }
   };
-  visit(value, other, []);
-  return pairs;
+  visit(value, other);
+  return found;
 }
 
-/** Lists the defined fields that pass a test. By default, those are the ones that were left out. */
-export function findFields(pairs: readonly Pair[], test = isLeftOut): Fields[] {
-  const found: Fields[] = [];
-  for (const { path, object, counterpart } of pairs) {
-    const isFound = (name: string) => test(name, counterpart) && object[name] !== undefined;
-    const names = Object.keys(object).filter(isFound);
-    if (names.length > 0) found.push({ path, object, names });
+function namesOf(object: Members, counterpart: Members, test: typeof isLeftOut) {
+  let names: string[] | undefined;
+  for (const name in object) {
+    if (!test(name, counterpart) || object[name] === undefined) continue;
+    if (Object.hasOwn(object, name)) (names ??= []).push(name);
   }
-  return found;
+  return names;
 }
 
 function isLeftOut(name: string, counterpart: Members): boolean {

@@ -5,7 +5,7 @@ import { plainSpelling } from "@sordini/schemas/spelling";
 import { invalid } from "../options/options.ts";
 import type { ParsedJson, Serde } from "../types/serde.ts";
 import type { StandardSchema } from "../types/standard-schema.ts";
-import { findFields, pairsOf } from "./json-comparison.ts";
+import { survey } from "./json-comparison.ts";
 import { isRecord, jsonTextOf, parseExactJson } from "./json-text.ts";
 import { localSchema, parseLocal } from "./local-schema.ts";
 import { refuseMisspelled } from "./misspelled-fields.ts";
@@ -191,7 +191,7 @@ function validatedJson(validate: (value: unknown) => void, schemaText: string): 
       const text = serde.serialize(value) as string;
       const stored: unknown = JSON.parse(text);
       validate(stored);
-      refuseMisspelled(value, findFields(pairsOf(value, stored), isSimilar), validate);
+      refuseMisspelled(value, survey(value, stored, isSimilar).fields, validate);
       return text;
     },
     deserialize: (bytes) => parseExactJson(jsonTextOf(bytes), validate),

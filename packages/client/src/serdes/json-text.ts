@@ -65,6 +65,29 @@ export function isPlainJson(value: unknown, depth = 0): boolean {
   return true;
 }
 
+/** Returns what JSON would give back for a value that is plain JSON, or else undefined. */
+export function copyOfPlainJson(value: unknown, depth = 0): unknown {
+  // JSON has no negative zero.
+  if (value === 0) return 0;
+  if (typeof value !== "object" || value === null) return isPlainJson(value) ? value : undefined;
+  if (depth > jsonDepthMax || hasToJson(value)) return undefined;
+  if (Array.isArray(value)) {
+    const items = [];
+    for (const item of value) items.push(copyOfPlainJson(item, depth + 1));
+    return items.includes(undefined) ? undefined : items;
+  }
+  if (Object.getPrototypeOf(value) !== Object.prototype) return undefined;
+  const copy: Record<string, unknown> = { ...value };
+  for (const key in copy) {
+    const part = copy[key];
+    if (typeof part === "string" || typeof part === "boolean") continue;
+    const copied = copyOfPlainJson(part, depth + 1);
+    if (copied === undefined) return undefined;
+    if (!Object.is(copied, part)) copy[key] = copied;
+  }
+  return copy;
+}
+
 /** Returns a change in the member `step`, as seen from its parent. */
 export function inside(step: string | number, { path, value }: Change): Change {
   return { path: [step, ...path], value };

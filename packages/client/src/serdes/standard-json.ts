@@ -9,14 +9,9 @@ import { SerializationError } from "../errors.ts";
 import type { Serde } from "../types/serde.ts";
 import type { SchemaIssue, SchemaResult, StandardSchema } from "../types/standard-schema.ts";
 import { stringifyWithBigints } from "./json-bigints.ts";
+import { findDifference, hasSameContent, type Pair, survey } from "./json-comparison.ts";
 import {
-  findDifference,
-  findFields,
-  hasSameContent,
-  type Pair,
-  pairsOf,
-} from "./json-comparison.ts";
-import {
+  copyOfPlainJson,
   describeAt,
   findNonJson,
   hasLargeNumber,
@@ -32,6 +27,7 @@ import {
 } from "./json-text.ts";
 import { refuseMisspelled } from "./misspelled-fields.ts";
 import { deleteUnknownKeys } from "./unknown-keys.ts";
+import { isZod, mayHaveCodec } from "./zod.ts";
 
 /** The public methods of Zod's and ArkType's schemas that Standard Schema lacks. */
 interface Schema extends StandardSchema {
@@ -51,6 +47,8 @@ interface Writer extends Format {
   readonly schema: Schema;
   /** For ArkType, a variant of `schema` that deletes undeclared fields. Otherwise `schema`. */
   readonly closed: StandardSchema;
+  /** Whether the output is stored through the schema's `safeEncode`. */
+  readonly isReversed: boolean;
 }
 
 const plainFormat: Format = { fit: (value) => value, keyAdvice: "use key: json<Key>()" };
@@ -64,7 +62,7 @@ export function standardJson(schema: Schema, format = plainFormat): Serde<unknow
   const serde: Serde<unknown> = {
     serialize(value) {
       try {
-        writer ??= { ...format, schema, closed: schema.onDeepUndeclaredKey?.("delete") ?? schema };
+        writer ??= writerOf(schema, format);
         return write(writer, value);
       } catch (error) {
         throw explainOverflow(error);
@@ -85,6 +83,13 @@ export function standardJson(schema: Schema, format = plainFormat): Serde<unknow
   });
 }
 
+function writerOf(schema: Schema, format: Format): Writer {
+  const closed = schema.onDeepUndeclaredKey?.("delete") ?? schema;
+  // Without a codec, Zod's encoder would only repeat the validation, or throw at a transform.
+  const isReversed = "safeEncode" in schema && (!isZod(schema) || mayHaveCodec(schema));
+  return { ...format, schema, closed, isReversed };
+}
+
 /** A schema's library sees a value first, and may overflow the stack below our own limit. */
 function explainOverflow(cause: unknown): unknown {
   if (!isStackOverflow(cause)) return cause;
@@ -102,23 +107,27 @@ function write(writer: Writer, value: unknown, attempt = 1): string {
   // A value that the schema leaves unchanged reads back the same, so it needs no second check.
   if (!isKey && hasSameContent(value, output) && isPlainJson(output)) return JSON.stringify(output);
   // The `toJSON` of an ORM's model may mask a field, so the schema must run on its result.
-  const pairs = isPlainJson(value) ? [] : pairsOf(value, output);
-  const models = pairs.filter(({ object }) => hasToJson(object));
+  const { models, fields } = survey(value, output);
   if (models.length > 0) {
     models.forEach(refuseHiddenField);
     refuseChange(findNonJson(output, (part) => typeof part !== "number" || Number.isFinite(part)));
     given = parseExactJson(stringifyWithBigints(value));
     output = outputOf(validate(closed, fit(given)), "the result of toJSON does not match");
   }
-  const stored = fit(encode(schema, output));
-  const leftOut = findFields(pairsOf(given, stored));
-  refuseMisspelled(given, leftOut, (each) => encode(schema, outputOf(validate(schema, each))));
+  const stored = fit(encode(writer, output));
+  const leftOut = given === value && stored === output ? fields : survey(given, stored).fields;
+  refuseMisspelled(given, leftOut, (each) => encode(writer, outputOf(validate(schema, each))));
   const open = closed === schema ? output : outputOf(validate(schema, given));
   if (open !== output) refuseUndeclared({ open, output });
-  const text = isPlainJson(stored)
-    ? JSON.stringify(stored)
-    : stringifyWithBigints(isKey ? stored : withGivenDigits(stored, given));
-  const problem = checkReadBack(schema, text, output);
+  // Copying is faster than parsing. The schema must not get `stored`, because it may change it.
+  const copy = copyOfPlainJson(stored);
+  const text =
+    copy === undefined
+      ? stringifyWithBigints(isKey ? stored : withGivenDigits(stored, given))
+      : JSON.stringify(copy);
+  const readBack = () =>
+    copy === undefined ? read(schema, text) : validateKnownKeys(schema, copy);
+  const problem = checkReadBack(schema, readBack, output);
   if (problem !== null) {
     if (attempt < attemptsMax) return write(writer, value, attempt + 1);
     throw problem;
@@ -156,7 +165,8 @@ function withGivenDigits(stored: unknown, given: unknown): unknown {
 }
 
 /** Returns the output with Zod's codecs reversed, or unchanged if the schema cannot do that. */
-function encode(schema: Schema, output: unknown): unknown {
+function encode({ schema, isReversed }: Writer, output: unknown): unknown {
+  if (!isReversed) return output;
   try {
     const result = schema.safeEncode?.(output);
     return result?.success === true ? result.data : output;
@@ -172,7 +182,7 @@ function encode(schema: Schema, output: unknown): unknown {
  * those. Storing one could leak it, and deleting one would take it from the readers.
  */
 function refuseUndeclared({ open, output }: { open: unknown; output: unknown }): void {
-  const [first] = findFields(pairsOf(open, output));
+  const [first] = survey(open, output).fields;
   if (first === undefined) return;
   const field = quoted([...first.path, first.names[0]].join("."));
   throw new SerializationError(
@@ -195,11 +205,15 @@ function oneWayAdvice({ "~standard": { vendor } }: Schema): string {
   );
 }
 
-/** Returns an error unless a reader of `text` gets `output`. */
-function checkReadBack(schema: Schema, text: string, output: unknown): SerializationError | null {
+/** Returns an error unless a reader of the stored text gets `output`. */
+function checkReadBack(
+  schema: Schema,
+  readBack: () => SchemaResult<unknown>,
+  output: unknown,
+): SerializationError | null {
   let received: unknown;
   try {
-    received = outputOf(read(schema, text), "it is invalid");
+    received = outputOf(readBack(), "it is invalid");
   } catch (cause) {
     if (isStackOverflow(cause)) throw cause;
     const reason = (cause as Error).message;

@@ -21,6 +21,8 @@ interface Definition extends Readonly<Partial<Record<Child, ZodSchema | null>>> 
   readonly type: string;
   readonly coerce?: boolean;
   readonly discriminator?: string;
+  /** Returns the target of a lazy schema. */
+  readonly getter?: () => ZodSchema;
   readonly shape?: Readonly<Record<string, ZodSchema>>;
   readonly items?: readonly ZodSchema[];
   readonly options?: readonly ZodSchema[];
@@ -30,6 +32,35 @@ type Keywords = Record<string, unknown>;
 
 export function isZod(schema: StandardSchema): schema is ZodSchema {
   return "_zod" in schema;
+}
+
+/** A function that returns a new schema for each level describes an endless one. */
+const inspectedSchemasMax = 10_000;
+
+/**
+ * Returns false only if no part of a schema can be reversed. Such a part is a pipe, which includes
+ * a codec, unless one of its sides is a transform.
+ */
+export function mayHaveCodec(root: ZodSchema): boolean {
+  const schemas = new Set([root]);
+  for (const schema of schemas) {
+    const { def } = schema._zod;
+    const isOneWay = [def.in, def.out].some((side) => side?._zod.def.type === "transform");
+    if ((def.type === "pipe" && !isOneWay) || schemas.size > inspectedSchemasMax) return true;
+    try {
+      for (const part of partsOf(def)) if (Object(part)._zod) schemas.add(part as ZodSchema);
+    } catch {
+      // A lazy part may refer to a schema that is defined later. Zod reports it if a value needs it.
+      return true;
+    }
+  }
+  return false;
+}
+
+/** Reads no other getters than those of schemas, because one of them generates a default. */
+function partsOf(def: Definition): unknown[] {
+  const values = Object.values(Object.getOwnPropertyDescriptors(def)).flatMap(({ value }) => value);
+  return [...values, ...Object.values(def.shape ?? {}), def.getter?.()];
 }
 
 const coercedTypes = new Map<string, Keywords>([

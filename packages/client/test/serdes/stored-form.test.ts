@@ -208,6 +208,44 @@ test("a codec is stored through its encoder, even if it could read its own outpu
   }
 });
 
+describe("a codec", () => {
+  // It reads its own output too, so only the bytes show whether it was reversed.
+  const loud = z.codec(z.string(), z.string(), {
+    decode: (each) => each.toLowerCase(),
+    encode: (each) => each.toUpperCase(),
+  });
+  const endless = (): z.ZodType => z.object({ next: z.lazy(endless).optional(), a: z.string() });
+  const Tree = z.object({
+    get children() {
+      return z.array(z.union([Tree, loud]));
+    },
+  });
+
+  test.each<[string, z.ZodType, unknown]>([
+    ["a default", z.object({ a: loud.default("ab") }), {}],
+    ["a record's key", z.record(loud, z.number()), { Ab: 1 }],
+    ["a tuple's rest", z.tuple([z.number()], loud.nullable()), [1, "Ab"]],
+    ["a catchall", z.object({}).and(z.object({}).catchall(loud)), { a: "Ab" }],
+    ["a lazy schema", z.lazy(() => loud).readonly(), "Ab"],
+    ["a recursive object", Tree, { children: [{ children: ["Ab"] }] }],
+    ["an endless schema", z.tuple([endless(), loud]), [{ a: "" }, "Ab"]],
+  ])("is reversed in %s", (_name, schema, value) => {
+    expect(stored(json(schema), value)).toContain('"AB"');
+  });
+
+  test("is reversed whatever the serde has stored before", () => {
+    const serde = json(z.object({ a: loud, b: z.string().transform(mask).optional() }));
+    expect(stored(serde, { a: "Ab", b: "1234" })).toBe('{"a":"ab","b":"****1234"}');
+    expect(stored(serde, { a: "Ab" })).toBe('{"a":"AB"}');
+  });
+});
+
+test("a transform that changes its input in place is refused", () => {
+  const counter = z.any().transform((each) => Object.assign(each, { n: each.n + 1 }));
+  const serde = json(z.object({ counter, version: z.number().default(1) }));
+  expect(() => stored(serde, { counter: { n: 1 } })).toThrow("would be read back differently");
+});
+
 test("jsonSchema does not store a computed field that its registered schema forbids", () => {
   const Order = z.object({ n: z.number() }).transform((each) => ({ ...each, total: each.n * 2 }));
   expect(stored(json(Order), { n: 1 })).toBe('{"n":1,"total":2}');
