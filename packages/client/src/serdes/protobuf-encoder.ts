@@ -1,6 +1,6 @@
 // Checks a value and writes it in one pass, with the bytes that protobuf-es's `toBinary` gives.
-// That function takes every object with a `$typeName` for complete, and would write a missing string
-// as "undefined". But such an object may have been modified, or stored under an older schema.
+// That function takes every object with a `$typeName` for complete, and would write a missing
+// string as "undefined". But such an object may have been modified, or stored with an older schema.
 import { type DescField, type DescMessage, type Message, ScalarType } from "@bufbuild/protobuf";
 import { WireType } from "@bufbuild/protobuf/wire";
 import { FeatureSet_FieldPresence as Presence } from "@bufbuild/protobuf/wkt";

@@ -56,7 +56,11 @@ export function fieldsReader<Reader>(
         return true;`,
   );
   return generated(
-    `(reader, message, number) => { let content; switch (number) {${cases.join("")}} return false; }`,
+    `(reader, message, number) => {
+      let content;
+      switch (number) { ${cases.join("")} }
+      return false;
+    }`,
     members,
     (reader, message, number) => {
       const member = byNumber.get(number);

@@ -50,7 +50,7 @@ export function mayHaveCodec(root: ZodSchema): boolean {
     try {
       for (const part of partsOf(def)) if (Object(part)._zod) schemas.add(part as ZodSchema);
     } catch {
-      // A lazy part may refer to a schema that is defined later. Zod reports it if a value needs it.
+      // A lazy part may use a schema that is defined later. Zod reports it if a value needs it.
       return true;
     }
   }

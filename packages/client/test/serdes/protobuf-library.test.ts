@@ -145,7 +145,11 @@ describe("a schema's names stay text", () => {
     expect(empty).toEqual(create(messageOf(text)));
     const value = {
       ...empty,
-      ...{ Proto: 1, constructor$: "a", hasOwnProperty: empty, isPrototypeOf: false, name0: "b" },
+      Proto: 1,
+      constructor$: "a",
+      hasOwnProperty: empty,
+      isPrototypeOf: false,
+      name0: "b",
       prototype: { ["__proto__"]: empty, constructor: empty },
       toString$: { case: "valueOf", value: "c" },
     };

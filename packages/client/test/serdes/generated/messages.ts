@@ -2,9 +2,22 @@
 import { type DescField, type DescMessage, ScalarType } from "@bufbuild/protobuf";
 import { doubles, keys, type Random, strings } from "./random.ts";
 
-const integers = ["int", "uint", "sint", "fixed", "sfixed"].flatMap((kind) => [`${kind}32`, `${kind}64`]);
+const integers = ["int", "uint", "sint", "fixed", "sfixed"].flatMap((kind) => [
+  `${kind}32`,
+  `${kind}64`,
+]);
 const keyTypes = [...integers, "string", "bool"];
-const wrappers = ["Double", "Float", "Int64", "UInt64", "Int32", "UInt32", "Bool", "String", "Bytes"];
+const wrappers = [
+  "Double",
+  "Float",
+  "Int64",
+  "UInt64",
+  "Int32",
+  "UInt32",
+  "Bool",
+  "String",
+  "Bytes",
+];
 const wellKnown = ["Struct", "Value", "ListValue", "Timestamp"];
 
 /** The messages are `M` and `N`, which may contain each other. */
@@ -24,7 +37,8 @@ export function protoText(random: Random): string {
     if (/^\w+64$/.test(type)) options.push("jstype = JS_STRING");
     if (isList && integers.includes(type) && !isEdition) options.push(`packed = ${isProto2}`);
     if (isEdition && /^[MN]$/.test(type)) options.push("features.message_encoding = DELIMITED");
-    if (isEdition && !isList && keyTypes.includes(type)) options.push("features.field_presence = IMPLICIT");
+    if (isEdition && !isList && keyTypes.includes(type))
+      options.push("features.field_presence = IMPLICIT");
     if (isProto2 && !isList && integers.includes(type)) options.push("default = 7");
     return options.length > 0 && random.below(2) === 0 ? `[${random.pick(options)}]` : "";
   };
@@ -46,7 +60,9 @@ export function protoText(random: Random): string {
   };
   const files = ["wrappers", "timestamp", "struct"];
   const imports = files.map((file) => `import "google/protobuf/${file}.proto";`).join("");
-  const messages = ["M", "N"].map((name) => `message ${name} { ${random.list(9, fieldOf).join(" ")} }`);
+  const messages = ["M", "N"].map(
+    (name) => `message ${name} { ${random.list(9, fieldOf).join(" ")} }`,
+  );
   return `${syntax}; ${imports} enum E { X = 0; Y = 1; Z = -2; } ${messages.join(" ")}`;
 }
 
@@ -61,7 +77,8 @@ export function initOf(random: Random, message: DescMessage, depth = 3): Record<
     else if (field.fieldKind === "list") init[localName] = random.list(3, item);
     else if (field.fieldKind !== "map") init[localName] = item();
     else {
-      const key = () => (field.mapKey === ScalarType.STRING ? random.pick(keys) : scalarOf(random, field.mapKey));
+      const key = () =>
+        field.mapKey === ScalarType.STRING ? random.pick(keys) : scalarOf(random, field.mapKey);
       init[localName] = Object.fromEntries(random.list(3, () => [String(key()), item()]));
     }
   }
@@ -74,7 +91,8 @@ function itemOf(random: Random, field: DescField, depth: number): unknown {
   if (message === undefined) return scalarOf(random, field.scalar!);
   if (message.name === "Struct" && field.parent.name !== "Value") return structOf(random, 2);
   const isBare = field.fieldKind === "message" && field.oneof === undefined;
-  if (isBare && message.file.name.endsWith("wrappers")) return itemOf(random, message.fields[0]!, 0);
+  if (isBare && message.file.name.endsWith("wrappers"))
+    return itemOf(random, message.fields[0]!, 0);
   return initOf(random, message, depth);
 }
 
