@@ -67,6 +67,9 @@ export async function bundle(product: Product, directory: string): Promise<strin
         mangle: false,
         codegen: { asciiOnly: true, removeWhitespace: false },
       },
+      // A chunk exports getters. If several chunks have the same names, such as "a" and "b", V8
+      // turns their `exports` into dictionaries, and cannot inline any call between chunks.
+      minifyInternalExports: false,
       comments: !isProgram,
       sourcemap: true,
       sourcemapExcludeSources: isProgram,
