@@ -1,4 +1,4 @@
-import { AssertionError, assert } from "./assert.ts";
+import { AssertionError } from "./assert.ts";
 import { allocateBytes, slabBytes, viewOf } from "./bytes.ts";
 
 /** Appends big-endian fields to a buffer that doubles when it is full. */
@@ -124,12 +124,6 @@ export class ByteWriter {
   /** A DataView over the written bytes, for patching a field that is known only later. */
   get view(): DataView {
     return viewOf(this.written);
-  }
-
-  /** Discards the bytes from `length` on, and keeps the buffer. */
-  truncate(length: number): void {
-    assert(length >= 0 && length <= this.length, `cannot truncate ${this.length} to ${length}`);
-    this.length = length;
   }
 
   /** Discards all bytes, and keeps the buffer. */

@@ -181,15 +181,12 @@ describe("ByteWriter", () => {
     }
   });
 
-  test("supports reserve, patch, truncate and reset", () => {
+  test("supports reserve, patch and reset", () => {
     const writer = new ByteWriter(2);
     writer.reserve(4).fill(0xaa);
     writer.raw(Uint8Array.of(1, 2));
     writer.view.setInt16(0, 0x0102);
     expect(hex(writer.written)).toBe("0102aaaa0102");
-    writer.truncate(3);
-    expect(hex(writer.written)).toBe("0102aa");
-    expect(() => writer.truncate(4)).toThrow(AssertionError);
     writer.reset();
     expect(writer.length).toBe(0);
   });

@@ -1,13 +1,4 @@
-import {
-  assert,
-  ByteWriter,
-  type Crc32c,
-  type Millis,
-  utf8Encode,
-  utf8EncodeInto,
-  viewOf,
-  writeInt64,
-} from "@sordini/base";
+import { assert, type Crc32c, type Millis, viewOf, writeInt64 } from "@sordini/base";
 import { codecNumber, type Compression, type CompressionCodec } from "./compression.ts";
 import {
   attributesAtByte,
@@ -26,23 +17,9 @@ import {
   recordCountAtByte,
   transactionalBit,
 } from "./header.ts";
+import { type RecordContent, RecordWriter, type TextWriterOf } from "./record-writer.ts";
 
-/**
- * A key or value. Strings are encoded as UTF-8. A null value is a tombstone on a compacted topic.
- */
-export type RecordBytes = Uint8Array | string | null;
-
-/** The content of a record to be produced. */
-export interface RecordContent {
-  readonly key?: RecordBytes | undefined;
-  readonly value: RecordBytes;
-  readonly headers?: readonly RecordHeader[] | undefined;
-}
-
-export interface RecordHeader {
-  readonly key: string | Uint8Array;
-  readonly value: RecordBytes;
-}
+export type { RecordBytes, RecordContent, RecordHeader, TextWriterOf } from "./record-writer.ts";
 
 /** An idempotent producer's id and epoch, and the sequence number of a batch's first record. */
 export interface ProducerStamp {
@@ -63,21 +40,25 @@ export interface BuildOptions {
   readonly producer?: ProducerStamp;
 }
 
+export interface BuilderOptions {
+  /** Limits the batch size before compression. The buffer grows on demand. */
+  readonly bytesMax: number;
+  /** Replaces TextEncoder, which allocates two objects for each string. */
+  readonly textWriterOf?: TextWriterOf;
+}
+
 /**
  * Builds record batches. It encodes each record directly into a buffer that it reuses from batch to
  * batch, so it allocates nothing per record.
  */
 export class BatchBuilder {
-  readonly #writer: ByteWriter;
-  readonly #bytesMax: number;
+  readonly #writer: RecordWriter;
   #count = 0;
   #baseTimestamp: Millis = -1;
   #maxTimestamp: Millis = -1;
 
-  /** `bytesMax` limits the batch size before compression. The buffer grows on demand. */
-  constructor({ bytesMax }: { readonly bytesMax: number }) {
-    this.#bytesMax = Math.min(bytesMax, int32Max);
-    this.#writer = new ByteWriter(Math.min(bytesMax, initialCapacity));
+  constructor({ bytesMax, textWriterOf }: BuilderOptions) {
+    this.#writer = new RecordWriter(Math.min(bytesMax, int32Max), textWriterOf);
     this.reset();
   }
 
@@ -96,16 +77,9 @@ export class BatchBuilder {
    */
   append(content: RecordContent, timestamp: Millis): boolean {
     assert(Number.isSafeInteger(timestamp), "a timestamp is an integer of milliseconds");
-    const start = this.#writer.length;
     const timestampDelta = this.#count === 0 ? 0 : timestamp - this.#baseTimestamp;
-    const bodySize = 1 + varlongSize(timestampDelta) + varlongSize(this.#count) + sizeOf(content);
-    if (start + varlongSize(bodySize) + bodySize > this.#bytesMax) return false;
-
-    this.#writer.varint(bodySize).int8(0).varlong(timestampDelta).varint(this.#count);
-    if (!writeContent(this.#writer, content)) {
-      this.#writer.truncate(start);
-      return this.append(textEncoded(content), timestamp);
-    }
+    assert(Number.isSafeInteger(timestampDelta), "the timestamps of a batch are too far apart");
+    if (!this.#writer.append(content, timestampDelta, this.#count)) return false;
     if (this.#count === 0) this.#baseTimestamp = timestamp;
     this.#maxTimestamp = this.#count === 0 ? timestamp : Math.max(this.#maxTimestamp, timestamp);
     this.#count += 1;
@@ -116,10 +90,21 @@ export class BatchBuilder {
    * Returns the batch in a new buffer, with base offset 0 until the leader assigns the real one.
    * The builder keeps its records until `reset` is called.
    */
-  build({ crc32c, compressWith, producer = noProducer }: BuildOptions): Uint8Array {
+  build(options: BuildOptions): Uint8Array {
+    const bytes = this.buildInPlace(options);
+    return isCompressed(options.compressWith) ? bytes : bytes.slice();
+  }
+
+  /**
+   * Like `build`, but an uncompressed batch is a view of the builder's buffer. The builder must not
+   * be used again while anything can still read that view.
+   */
+  buildInPlace({ crc32c, compressWith, producer = noProducer }: BuildOptions): Uint8Array {
     assert(this.#count > 0, "an empty batch cannot be produced");
-    const bytes = this.#copyCompressed(compressWith);
+    const { written } = this.#writer;
+    const bytes = isCompressed(compressWith) ? compressed(written, compressWith) : written;
     const view = viewOf(bytes);
+    writeInt64(view, 0, 0); // This is the base offset.
     view.setInt32(batchLengthAtByte, bytes.length - batchLengthEndsAtByte);
     view.setInt32(leaderEpochAtByte, -1);
     view.setInt8(magicAtByte, 2);
@@ -132,21 +117,15 @@ export class BatchBuilder {
     return bytes;
   }
 
-  /** Starts the next batch in the same buffer. */
-  reset(): void {
-    this.#writer.reset();
-    this.#writer.reserve(batchOverheadBytes).fill(0);
-    this.#count = 0;
+  /** Returns whether `bytes` is a view of the builder's buffer. */
+  holds(bytes: Uint8Array): boolean {
+    return bytes.buffer === this.#writer.buffer;
   }
 
-  #copyCompressed(compressWith: BuildOptions["compressWith"]): Uint8Array {
-    if (compressWith === undefined || compressWith.codec === "none")
-      return this.#writer.written.slice();
-    const records = this.#writer.written.subarray(batchOverheadBytes);
-    const block = compressWith.compression.compress(compressWith.codec, records);
-    const bytes = new Uint8Array(batchOverheadBytes + block.length);
-    bytes.set(block, batchOverheadBytes);
-    return bytes;
+  /** Starts the next batch in the same buffer. */
+  reset(): void {
+    this.#writer.length = batchOverheadBytes;
+    this.#count = 0;
   }
 }
 
@@ -165,76 +144,17 @@ export function sealBatch(
 }
 
 const int32Max = 0x7fff_ffff;
-const initialCapacity = 4096;
 
-// A record's length precedes its bytes, but the UTF-8 length of a string is known only after
-// encoding it. The builder therefore assumes that strings are ASCII, as most keys and JSON are. If
-// one turns out not to be, the builder encodes the strings and writes the record again.
+type CompressWith = NonNullable<BuildOptions["compressWith"]>;
 
-function sizeOf({ key, value, headers }: RecordContent): number {
-  let size = sizeOfBytes(key ?? null) + sizeOfBytes(value);
-  if (headers === undefined) return size + 1;
-  size += varlongSize(headers.length);
-  for (const header of headers) size += sizeOfBytes(header.key) + sizeOfBytes(header.value);
-  return size;
+function isCompressed(compressWith: CompressWith | undefined): compressWith is CompressWith {
+  return compressWith !== undefined && compressWith.codec !== "none";
 }
 
-function sizeOfBytes(bytes: RecordBytes): number {
-  return bytes === null ? 1 : varlongSize(bytes.length) + bytes.length;
-}
-
-/** Returns false if a string is not ASCII. The caller must then discard the partial record. */
-function writeContent(writer: ByteWriter, { key, value, headers }: RecordContent): boolean {
-  if (!writeBytes(writer, key ?? null) || !writeBytes(writer, value)) return false;
-  writer.varint(headers?.length ?? 0);
-  if (headers === undefined) return true;
-  for (const header of headers) {
-    if (!writeBytes(writer, header.key) || !writeBytes(writer, header.value)) return false;
-  }
-  return true;
-}
-
-function writeBytes(writer: ByteWriter, bytes: RecordBytes): boolean {
-  writer.varint(bytes?.length ?? -1);
-  if (typeof bytes === "string") return writeAscii(writer, bytes);
-  if (bytes !== null) writer.raw(bytes);
-  return true;
-}
-
-/** Up to this length, which covers most headers and many keys, a loop beats TextEncoder. */
-const shortTextMax = 24;
-
-function writeAscii(writer: ByteWriter, text: string): boolean {
-  if (text.length <= shortTextMax) {
-    for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 0x7f) return false;
-    writer.ascii(text);
-    return true;
-  }
-  const { read, written } = utf8EncodeInto(text, writer.reserve(text.length));
-  return read === text.length && written === text.length;
-}
-
-function textEncoded({ key, value, headers }: RecordContent): RecordContent {
-  return {
-    key: encoded(key ?? null),
-    value: encoded(value),
-    headers: headers?.map((header) => ({
-      key: typeof header.key === "string" ? utf8Encode(header.key) : header.key,
-      value: encoded(header.value),
-    })),
-  };
-}
-
-function encoded(bytes: RecordBytes): Uint8Array | null {
-  return typeof bytes === "string" ? utf8Encode(bytes) : bytes;
-}
-
-/** Returns the size of `value` as a zigzag varint, in bytes. */
-function varlongSize(value: number): number {
-  let rest = value < 0 ? -(value + 1) : value;
-  if (rest < 0x40) return 1;
-  if (rest < 0x2000) return 2;
-  let size = 1;
-  for (; rest >= 0x40; size++) rest = Math.floor(rest / 0x80);
-  return size;
+/** Returns a batch with the compressed records of `plain`, and with space for a header. */
+function compressed(plain: Uint8Array, { codec, compression }: CompressWith): Uint8Array {
+  const block = compression.compress(codec, plain.subarray(batchOverheadBytes));
+  const bytes = new Uint8Array(batchOverheadBytes + block.length);
+  bytes.set(block, batchOverheadBytes);
+  return bytes;
 }
