@@ -1,5 +1,5 @@
 import { assert } from "@sordini/base";
-import type { ProducerStamp } from "@sordini/records";
+import type { BatchBuilder, ProducerStamp } from "@sordini/records";
 import type { SordiniError } from "../errors.ts";
 import type { OnDelivery, RecordMetadata } from "../types/producer.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -16,6 +16,11 @@ export type Outcome =
     }
   | { readonly error: SordiniError; readonly offset: -1 };
 
+/** Receives the results of many records, each with the position that it was registered with. */
+export interface Collector {
+  collect(position: number, error: SordiniError | null, metadata: RecordMetadata): void;
+}
+
 /** Records that are sent and acknowledged together. They may come from several producers. */
 export class Batch {
   readonly topicPartition: TopicPartition;
@@ -27,6 +32,11 @@ export class Batch {
   bufferedBytes = 0;
   /** The encoded batch. Null until the batch is closed and compressed. */
   bytes: Uint8Array | null = null;
+  /**
+   * The pooled builder whose buffer is `bytes`. It is reused only after a response has acknowledged
+   * the first attempt. A requeued batch drops it, because a socket may still hold that attempt.
+   */
+  builder: BatchBuilder | null = null;
   /** The producer id, epoch and sequence number, which a retry must not change. */
   stamp: ProducerStamp | null = null;
   /** The stamp that has been written into `bytes`, if any. */
@@ -80,6 +90,7 @@ export class Batch {
     assert(this.#outcome === null, "a batch is settled once");
     this.#outcome = outcome;
     this.bytes = null;
+    this.builder = null;
     this.plain = null;
     for (const deliveries of this.#deliveries) deliveries.report();
   }
@@ -111,14 +122,16 @@ export class Batch {
 
 /**
  * Reports the results of consecutive records that one producer has put into a batch. Each record
- * either has a callback or waits on the shared promise.
+ * has a callback or a collector, or waits on the shared promise.
  */
 export class Deliveries implements Pending {
   readonly owner: Owner;
   readonly #batch: Batch;
   readonly #firstIndex: number;
   /** One entry per record. Null marks a record that is awaited instead. */
-  readonly #callbacks: (OnDelivery | null)[] = [];
+  readonly #recipients: (OnDelivery | Collector | null)[] = [];
+  /** The positions of the records that have a collector, in order. */
+  readonly #positions: number[] = [];
   #shared: PromiseWithResolvers<void> | null = null;
   #bytes = 0;
   /** Set if the producer was closed before the batch was settled. */
@@ -133,7 +146,7 @@ export class Deliveries implements Pending {
   }
 
   get count(): number {
-    return this.#callbacks.length;
+    return this.#recipients.length;
   }
 
   countBytes(bytes: number): void {
@@ -144,7 +157,14 @@ export class Deliveries implements Pending {
   /** Registers a record whose result goes to `callback`. */
   add(callback: OnDelivery | null): void {
     this.#batch.count++;
-    this.#callbacks.push(callback);
+    this.#recipients.push(callback);
+  }
+
+  /** Registers a record whose result goes to `collector`, with this position. */
+  addCollected(collector: Collector, position: number): void {
+    this.#batch.count++;
+    this.#recipients.push(collector);
+    this.#positions.push(position);
   }
 
   /** Registers a record and returns a promise for its result. */
@@ -153,7 +173,7 @@ export class Deliveries implements Pending {
     this.add(null);
     // A promise from `then` costs half as much as one with its own resolver functions.
     return this.whenSettled().then(() => {
-      const error = this.#failure ?? this.#batch.outcomeOf(index).error;
+      const error = this.#errorOf(index);
       if (error !== null) throw error;
       return this.#batch.metadataOf(index);
     });
@@ -176,15 +196,28 @@ export class Deliveries implements Pending {
     this.owner.bufferedBytes -= this.#bytes;
     this.owner.delete(this);
     this.#shared?.resolve();
-    const failed = this.#failure && { error: this.#failure };
-    for (const [at, callback] of this.#callbacks.entries()) {
-      if (callback === null) continue;
-      const index = this.#firstIndex + at;
-      const outcome = failed ?? this.#batch.outcomeOf(index);
-      const leaderEpoch = outcome.error === null ? outcome.leaderEpoch : undefined;
-      callBack(() => callback(outcome.error, this.#batch.metadataOf(index), leaderEpoch));
+    const batch = this.#batch;
+    let index = this.#firstIndex;
+    let collected = 0;
+    for (const recipient of this.#recipients) {
+      if (typeof recipient === "function") this.#callBack(recipient, index);
+      else if (recipient !== null) {
+        const position = this.#positions[collected++] as number;
+        recipient.collect(position, this.#errorOf(index), batch.metadataOf(index));
+      }
+      index++;
     }
-    // This object may stay until a full garbage collection, and the callbacks may hold much memory.
-    this.#callbacks.fill(null);
+    // This object may stay until a full garbage collection, and a recipient may hold much memory.
+    this.#recipients.fill(null);
+  }
+
+  #callBack(callback: OnDelivery, index: number): void {
+    const outcome = this.#failure === null ? this.#batch.outcomeOf(index) : null;
+    const leaderEpoch = outcome?.error === null ? outcome.leaderEpoch : undefined;
+    callBack(() => callback(this.#errorOf(index), this.#batch.metadataOf(index), leaderEpoch));
+  }
+
+  #errorOf(index: number): SordiniError | null {
+    return this.#failure ?? this.#batch.outcomeOf(index).error;
   }
 }

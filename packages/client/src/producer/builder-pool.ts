@@ -1,5 +1,10 @@
-import { BatchBuilder } from "@sordini/records";
+import { BatchBuilder, type TextWriterOf } from "@sordini/records";
 import { spareBuildersMax } from "../limits.ts";
+
+export const nodeTextWriterOf: TextWriterOf = (bytes) => {
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  return (text, position) => buffer.write(text, position);
+};
 
 /** A small pool of batch buffers that all partitions share. */
 export class BuilderPool {
@@ -11,7 +16,10 @@ export class BuilderPool {
   }
 
   take(): BatchBuilder {
-    return this.#spare.pop() ?? new BatchBuilder({ bytesMax: this.#bytesMax });
+    return (
+      this.#spare.pop() ??
+      new BatchBuilder({ bytesMax: this.#bytesMax, textWriterOf: nodeTextWriterOf })
+    );
   }
 
   release(builder: BatchBuilder): void {

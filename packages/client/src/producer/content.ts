@@ -18,8 +18,25 @@ type AnySerde = Serde<never, unknown>;
 /** A redrive sets this field of its copies. No other record may have a redrive's mark. */
 export const keepsMarkKey = Symbol("sordini.keepsMark");
 
-/** Serializes a record's key, value and headers. Throws SerializationError. */
-export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
+/** Content that the next record may overwrite, so that serializing it allocates nothing. */
+export interface ReusedContent {
+  key: Bytes | null;
+  value: Bytes | null;
+  headers: ReusedHeader[] | undefined;
+}
+
+type ReusedHeader = { -readonly [Field in keyof RecordHeader]: RecordHeader[Field] };
+
+export function emptyContent(): ReusedContent {
+  return { key: null, value: null, headers: undefined };
+}
+
+/** Serializes a record's key, value and headers into `content`. Throws SerializationError. */
+export function contentOf(
+  topic: Topic,
+  record: AnyRecord,
+  content = emptyContent(),
+): RecordContent {
   const definition = typeof topic === "string" ? undefined : topic;
   const name = nameOf(topic);
   if (typeof record !== "object" || record === null || Array.isArray(record)) {
@@ -32,11 +49,13 @@ export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
   const { key = null, value, headers, partition } = record;
   if (partition !== undefined) checkCopiedPartition(record, name);
   const erased = value === null ? erasedKeyOf(record, name, definition?.key) : undefined;
-  return {
-    key: erased ?? toBytes(definition?.key, key, { topic: name, side: "key" }),
-    value: toBytes(definition?.value, value, { topic: name, side: "value" }),
-    headers: headers === undefined ? undefined : withoutInherited(toHeaders(headers, name), record),
-  };
+  content.key = erased ?? toBytes(topic, "key", key);
+  content.value = toBytes(topic, "value", value);
+  content.headers =
+    headers === undefined
+      ? undefined
+      : withoutInherited(toHeaders(headers, name, content.headers), record);
+  return content;
 }
 
 /**
@@ -123,68 +142,76 @@ function copied<T>(bytes: T): T | Uint8Array {
   return bytes instanceof Uint8Array ? new Uint8Array(bytes) : bytes;
 }
 
-interface Part {
-  readonly topic: string;
-  /** Either "key" or "value". */
-  readonly side: string;
-}
+type Side = "key" | "value";
 
-function toBytes(serde: AnySerde | undefined, value: unknown, part: Part): Bytes | null {
+function toBytes(topic: Topic, side: Side, value: unknown): Bytes | null {
   if (value === null) return null;
-  const bytes = serde === undefined ? value : serialize(serde, value, part);
-  return checked(bytes, part);
-}
-
-// The cast is safe because the topic definition's types already constrain the value.
-function serialize(serde: AnySerde, value: unknown, { topic, side }: Part): unknown {
+  const serde = typeof topic === "string" ? undefined : side === "key" ? topic.key : topic.value;
+  let bytes: unknown = value;
   try {
-    const payload = serde.payload ?? serde;
-    if (side === "key") return serializingKey(payload, value as never);
-    return payload.serialize(value as never);
+    if (serde !== undefined) bytes = serialize(serde, side, value);
   } catch (error) {
     const isSerde = typeof serde?.serialize === "function";
     const reason = isSerde ? (error as Error).message : notASerde(side, serde);
     const message = `Cannot serialize the ${side}: ${reason}`;
-    throw new SerializationError(message, { topic, cause: error });
+    throw new SerializationError(message, { topic: nameOf(topic), cause: error });
   }
+  if (isBytes(bytes) && !hasLoneSurrogate(bytes)) return bytes;
+  throw new SerializationError(problemOf(bytes, side), { topic: nameOf(topic) });
 }
 
-function checked(bytes: unknown, { topic, side }: Part): Bytes {
-  if (hasLoneSurrogate(bytes)) {
-    throw new SerializationError(`The ${side} ${loneSurrogateProblem}`, { topic });
-  }
-  if (isBytes(bytes)) return bytes;
+// The cast is safe because the topic definition's types already constrain the value.
+function serialize(serde: AnySerde, side: Side, value: unknown): unknown {
+  const payload = serde.payload ?? serde;
+  if (side === "key") return serializingKey(payload, value as never);
+  return payload.serialize(value as never);
+}
+
+function problemOf(bytes: unknown, side: Side): string {
+  if (hasLoneSurrogate(bytes)) return `The ${side} ${loneSurrogateProblem}`;
   const found = bytes === undefined ? "missing" : `of type ${typeof bytes}`;
-  throw new SerializationError(
-    `The ${side} is ${found}. Pass bytes, a string or null, or define a ${side} serde.`,
-    { topic },
-  );
+  return `The ${side} is ${found}. Pass bytes, a string or null, or define a ${side} serde.`;
 }
 
-function toHeaders(headers: unknown, topic: string): readonly RecordHeader[] {
-  const malformed = (found: string): SerializationError =>
-    new SerializationError(`${found}. Pass { name: value } or [[name, value], ...]`, { topic });
+/** Overwrites the entries of `list` with the headers, and returns it. */
+function toHeaders(headers: unknown, topic: string, list: ReusedHeader[] = []): ReusedHeader[] {
   if (typeof headers !== "object" || headers === null) {
-    throw malformed(`headers is ${formatValue(headers)}`);
+    throw malformedHeaders(`headers is ${formatValue(headers)}`, topic);
   }
-  if (!(Symbol.iterator in headers)) {
-    const byName = headers as Readonly<Record<string, unknown>>;
-    return Object.keys(byName).map((key) => toHeader(key, byName[key], topic));
+  let count = 0;
+  if (Symbol.iterator in headers) {
+    for (const pair of headers as Iterable<unknown>) {
+      if (!Array.isArray(pair) || pair.length !== 2) {
+        throw malformedHeaders(`Header ${count} is not a pair`, topic);
+      }
+      const key: unknown = pair[0];
+      if (typeof key !== "string") {
+        throw malformedHeaders(`The name of header ${count} is ${formatValue(key)}`, topic);
+      }
+      const header = (list[count++] ??= { key, value: null });
+      header.key = headerNameOf(key, topic);
+      header.value = headerValueOf(key, pair[1], topic);
+    }
+  } else {
+    for (const key in headers) {
+      // Inside this loop, V8 optimizes the check away, which it does not for `Object.hasOwn`.
+      if (!Object.prototype.hasOwnProperty.call(headers, key)) continue;
+      const header = (list[count++] ??= { key, value: null });
+      header.key = headerNameOf(key, topic);
+      header.value = headerValueOf(key, (headers as Record<string, unknown>)[key], topic);
+    }
   }
-  return Array.from(headers as Iterable<unknown>, (pair, index) => {
-    if (!Array.isArray(pair) || pair.length !== 2) throw malformed(`Header ${index} is not a pair`);
-    const [key, value] = pair as unknown[];
-    if (typeof key !== "string")
-      throw malformed(`The name of header ${index} is ${formatValue(key)}`);
-    return toHeader(key, value, topic);
-  });
+  if (list.length > count) list.length = count;
+  return list;
+}
+
+function malformedHeaders(found: string, topic: string): SerializationError {
+  const message = `${found}. Pass { name: value } or [[name, value], ...]`;
+  return new SerializationError(message, { topic });
 }
 
 /** Removes the headers that describe only the record or job from which this one was made. */
-function withoutInherited(
-  headers: readonly RecordHeader[],
-  record: AnyRecord,
-): readonly RecordHeader[] {
+function withoutInherited(headers: ReusedHeader[], record: AnyRecord): ReusedHeader[] {
   const isFromJob = (consumedOriginOf(record) ?? consumedOriginOf(record.headers ?? {}))?.isJob;
   const own = isFromJob ? headers.filter(({ key }) => !jobHeaders.has(key)) : headers;
   if (!own.some(isMark) || keepsMarkKey in record) return own;
@@ -195,13 +222,18 @@ function isMark({ key }: RecordHeader): boolean {
   return key === redriveMarkHeader;
 }
 
-function toHeader(key: string, value: unknown, topic: string): RecordHeader {
+function headerNameOf(key: string, topic: string): Bytes {
   // A consumer escapes a name that is not UTF-8, so a forwarded header keeps its bytes.
-  const name = escapedBytesOf(key) ?? key;
-  if (hasLoneSurrogate(name) || hasLoneSurrogate(value)) {
+  const name = hasLoneSurrogate(key) ? escapedBytesOf(key) : key;
+  if (name !== null) return name;
+  throw new SerializationError(`Header ${formatValue(key)} ${loneSurrogateProblem}`, { topic });
+}
+
+function headerValueOf(key: string, value: unknown, topic: string): Bytes | null {
+  if (hasLoneSurrogate(value)) {
     throw new SerializationError(`Header ${formatValue(key)} ${loneSurrogateProblem}`, { topic });
   }
-  if (value === null || isBytes(value)) return { key: name, value };
+  if (value === null || isBytes(value)) return value;
   const message = `Header "${key}" must be bytes, a string or null, got ${formatValue(value)}`;
   throw new SerializationError(message, { topic });
 }

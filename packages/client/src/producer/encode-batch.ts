@@ -1,4 +1,4 @@
-import { type Crc32c, viewOf } from "@sordini/base";
+import { copyIfSmallView, type Crc32c, viewOf } from "@sordini/base";
 import {
   attributesAtByte,
   type BatchBuilder,
@@ -17,13 +17,15 @@ export type EncodedBatch =
   | { readonly bytes: Promise<Uint8Array>; readonly plain: Uint8Array };
 
 /**
- * Encodes a batch, after which the builder can be reused. Large gzip and zstd batches are
- * compressed on the thread pool, and all others synchronously.
+ * Encodes a batch. An uncompressed one stays in the builder's buffer, unless it fills so little of
+ * it that `bufferBytes` would no longer bound the memory. Large gzip and zstd batches are compressed
+ * on the thread pool, from a copy, and all others synchronously.
  */
 export function encodeBatch(builder: BatchBuilder, codec: CompressionCodec): EncodedBatch {
   if (!isCompressedOffLoop(codec, builder.sizeBytes)) {
     const compressWith = { codec, compression: nodeCompression };
-    return { bytes: builder.build({ crc32c: deferredCrc, compressWith }), plain: null };
+    const bytes = builder.buildInPlace({ crc32c: deferredCrc, compressWith });
+    return { bytes: copyIfSmallView(bytes), plain: null };
   }
   const plain = builder.build({ crc32c: deferredCrc });
   const records = plain.subarray(batchOverheadBytes);

@@ -197,7 +197,8 @@ export class PartitionQueue {
     this.#open = null;
     this.#closed.push(batch);
     this.#encode(batch, builder);
-    this.#context.builders.release(builder);
+    if (batch.bytes !== null && builder.holds(batch.bytes)) batch.builder = builder;
+    else this.#context.builders.release(builder);
   }
 
   /** Puts the next batch in flight. Returns null if it is still being compressed. */
@@ -229,6 +230,8 @@ export class PartitionQueue {
     if (this.isInFlight) this.#stuckSinceMs = now;
     // The retry of a stored batch is quick even in a slow partition.
     else if (!batch.isInDoubt && now - sentMs < slowPartitionMs) this.isSlow = false;
+    // Only a response has an offset. It proves that the socket has sent all of the bytes.
+    if (batch.builder !== null && offset >= 0) this.#context.builders.release(batch.builder);
     const { partition } = this.topicPartition;
     this.#settle(batch, { error: null, offset, partition, leaderEpoch: attempt.leader.epoch });
   }
@@ -458,6 +461,7 @@ export class PartitionQueue {
   }
 
   #requeue(): void {
+    for (const { batch } of this.#inFlight) batch.builder = null;
     this.#closed.unshift(...this.#inFlight.map(({ batch }) => batch));
     this.#inFlight = [];
   }

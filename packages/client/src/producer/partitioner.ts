@@ -12,11 +12,13 @@ export function partitionOfKey(key: Bytes, partitionCount: number): number {
 
 const shortKeyLengthMax = 64;
 const scratch = new Uint8Array(shortKeyLengthMax);
+/** A view of each length, because creating one takes longer than hashing it. */
+const views: Uint8Array[] = [];
 
 function bytesOf(key: Bytes): Uint8Array {
   if (typeof key !== "string") return key;
   if (key.length > shortKeyLengthMax || !copyAscii(key)) return utf8Encode(key);
-  return scratch.subarray(0, key.length);
+  return (views[key.length] ??= scratch.subarray(0, key.length));
 }
 
 // Most keys are short ASCII strings, for which this loop is five times faster than TextEncoder.

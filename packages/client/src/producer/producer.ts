@@ -23,15 +23,18 @@ import {
   producerClosed,
   type SerializedRecord,
 } from "./accumulator.ts";
+import type { Deliveries } from "./batch.ts";
 import {
   type AnyRecord,
   contentOf,
   copyOf,
+  emptyContent,
   nameOf,
+  type ReusedContent,
   timestampOf,
   waitingBytesOf,
 } from "./content.ts";
-import { waitingMany } from "./many-sends.ts";
+import { ManySends, type ManySendsOptions } from "./many-sends.ts";
 import { Owner, type OwnSettings } from "./owner.ts";
 import { SendTrace } from "./send-trace.ts";
 import type { TopicEntry } from "./topic-entry.ts";
@@ -78,7 +81,7 @@ export class RecordProducer implements Producer {
       const entry = this.#entryOf(topic);
       signal?.throwIfAborted();
       const framing = this.#context.preparations.framingOf(topic);
-      const serialized = this.#serialize(topic, record, framing);
+      const serialized = this.#serialize(topic, record, this.#newSlot(framing));
       trace = serialized.trace;
       const delivered = this.#accumulator.canTake(entry, framing)
         ? this.#accumulator.put(entry, serialized).addAwaited()
@@ -101,13 +104,17 @@ export class RecordProducer implements Producer {
     const entry = this.#entryOf(topic);
     if (Array.isArray(records) && records.length === 0) return [];
     const framing = this.#context.preparations.framingOf(topic);
-    const append = (record: RecordFor<T>, onDelivery: OnDelivery, sinceMs: number): void => {
-      this.#append(entry, this.#serialize(topic, record, framing), { onDelivery, sinceMs });
+    const slot = this.#newSlot(framing);
+    const append: ManySendsOptions["put"] = (record, call, position) => {
+      const { trace } = this.#serialize(topic, record, slot);
+      const deliveries = this.#put(entry, slot, call.sinceMs);
+      if (trace === null) deliveries.addCollected(call, position);
+      else deliveries.add(trace.endBefore(call.collect.bind(call, position)));
     };
     // Records may be appended later, but their traces belong to the context of this call.
     const put = sendChannel.hasSubscribers ? AsyncResource.bind(append) : append;
     const { runningClock } = this.#accumulator;
-    const many = waitingMany({ records, put, runningClock, owner: this.#owner, framing, signal });
+    const many = new ManySends({ records, put, runningClock, owner: this.#owner, framing, signal });
     let isLeft = true;
     while (isLeft && this.#accumulator.canTake(entry, framing)) isLeft = many.putNext();
     if (isLeft) this.#accumulator.wait(entry, many);
@@ -123,7 +130,8 @@ export class RecordProducer implements Producer {
     const entry = this.#entryOf(topic);
     const framing = this.#context.preparations.framingOf(topic);
     if (!this.#accumulator.canTake(entry, framing)) return false;
-    this.#append(entry, this.#serialize(topic, record, framing), { onDelivery });
+    const slot = this.#serialize(topic, record, this.#newSlot(framing));
+    this.#put(entry, slot).add(slot.trace?.endBefore(onDelivery) ?? onDelivery);
     return true;
   }
 
@@ -193,39 +201,39 @@ export class RecordProducer implements Producer {
     return this.#accumulator.entryOf(nameOf(topic), this.#owner);
   }
 
-  #serialize(topic: Topic, record: AnyRecord, framing: Framing | null): TracedRecord {
-    const content = contentOf(topic, record);
-    const timestampMs = timestampOf(record, this.#clock);
-    const { partition } = record;
-    const origin = partitionOriginOf(record);
-    const owner = this.#owner;
-    if (!sendChannel.hasSubscribers || !this.#context.tracesSends) {
-      return { owner, content, timestampMs, partition, origin, framing, trace: null };
-    }
-    const transactionalId = this.#context.settings.transactionalId ?? null;
-    const trace = new SendTrace({ topic: nameOf(topic), record, transactionalId });
+  #newSlot(framing: Framing | null): RecordSlot {
+    const reused = emptyContent();
     return {
-      owner,
-      content: trace.withAddedHeaders(content),
-      timestampMs,
-      partition,
-      origin,
+      owner: this.#owner,
       framing,
-      trace,
+      reused,
+      content: reused,
+      timestampMs: 0,
+      partition: undefined,
+      origin: undefined,
+      trace: null,
     };
   }
 
-  #append(
-    entry: TopicEntry,
-    serialized: TracedRecord,
-    { onDelivery, sinceMs }: { readonly onDelivery: OnDelivery; readonly sinceMs?: number },
-  ): void {
-    const { trace } = serialized;
+  /** Overwrites `slot` with the record, and returns it. */
+  #serialize(topic: Topic, record: AnyRecord, slot: RecordSlot): RecordSlot {
+    slot.content = contentOf(topic, record, slot.reused);
+    slot.timestampMs = timestampOf(record, this.#clock);
+    slot.partition = record.partition;
+    slot.origin = partitionOriginOf(record);
+    slot.trace = null;
+    if (!sendChannel.hasSubscribers || !this.#context.tracesSends) return slot;
+    const transactionalId = this.#context.settings.transactionalId ?? null;
+    slot.trace = new SendTrace({ topic: nameOf(topic), record, transactionalId });
+    slot.content = slot.trace.withAddedHeaders(slot.content);
+    return slot;
+  }
+
+  #put(entry: TopicEntry, slot: RecordSlot, sinceMs?: number): Deliveries {
     try {
-      const deliveries = this.#accumulator.put(entry, serialized, sinceMs);
-      deliveries.add(trace === null ? onDelivery : trace.endBefore(onDelivery));
+      return this.#accumulator.put(entry, slot, sinceMs);
     } catch (error) {
-      trace?.end({ error });
+      slot.trace?.end({ error });
       throw error;
     }
   }
@@ -266,7 +274,14 @@ function settling({ resolve, reject }: PromiseWithResolvers<RecordMetadata>): On
   return (error, stored) => (error === null ? resolve(stored) : reject(error));
 }
 
-type TracedRecord = SerializedRecord & { readonly trace: SendTrace | null };
+/**
+ * Holds a record between its serdes and its batch. The records of one `sendMany` share a slot. Calls
+ * never do, because a serde or a partitioner may send a record itself.
+ */
+type RecordSlot = { -readonly [Field in keyof SerializedRecord]: SerializedRecord[Field] } & {
+  readonly reused: ReusedContent;
+  trace: SendTrace | null;
+};
 
 /**
  * Returns the abort signal of a send, and throws if the options are null or request a delay. Other
