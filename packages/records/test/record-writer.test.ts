@@ -49,7 +49,7 @@ const timestamp = fc
   .map(([boundary, distance]) => boundary + distance);
 const records = fc.array(fc.record({ content, timestamp }), { minLength: 1, maxLength: 4 });
 
-test("any text is written as UTF-8, and a record is refused only if it exceeds the limit", async () => {
+test("any text is written as UTF-8, and only a record beyond the limit is refused", async () => {
   await fc.assert(
     fc.property(records, fc.constantFrom(-1, 0, 1 << 20), (all, slack) => {
       const expected = all.map((each, index) =>

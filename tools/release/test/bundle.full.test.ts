@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { bundle } from "../src/bundle.ts";
 import { client } from "../src/products.ts";
 
-test("V8 can inline calls between the SDK's chunks, because no `exports` is a dictionary", async () => {
+test("no chunk's exports are a dictionary, whose functions V8 could not inline", async () => {
   using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-bundle-"));
   await bundle(client, directory.path);
   const program = `

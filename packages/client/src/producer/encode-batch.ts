@@ -18,8 +18,8 @@ export type EncodedBatch =
 
 /**
  * Encodes a batch. An uncompressed one stays in the builder's buffer, unless it fills so little of
- * it that `bufferBytes` would no longer bound the memory. Large gzip and zstd batches are compressed
- * on the thread pool, from a copy, and all others synchronously.
+ * it that `bufferBytes` would no longer bound the memory. Large gzip and zstd batches are
+ * compressed on the thread pool, from a copy, and all others synchronously.
  */
 export function encodeBatch(builder: BatchBuilder, codec: CompressionCodec): EncodedBatch {
   if (!isCompressedOffLoop(codec, builder.sizeBytes)) {

@@ -275,8 +275,8 @@ function settling({ resolve, reject }: PromiseWithResolvers<RecordMetadata>): On
 }
 
 /**
- * Holds a record between its serdes and its batch. The records of one `sendMany` share a slot. Calls
- * never do, because a serde or a partitioner may send a record itself.
+ * Holds a record between its serdes and its batch. The records of one `sendMany` share a slot.
+ * Calls never do, because a serde or a partitioner may send a record itself.
  */
 type RecordSlot = { -readonly [Field in keyof SerializedRecord]: SerializedRecord[Field] } & {
   readonly reused: ReusedContent;
