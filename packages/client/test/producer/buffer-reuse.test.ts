@@ -1,5 +1,6 @@
+import { utf8Decode } from "@sordini/base";
+import { iterateRecords, readBatchHeader, recordBytesOf } from "@sordini/records";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { readBatch } from "../../../records/test/batch-arbitraries.ts";
 import { ClusterClient } from "../../src/api/cluster-client.ts";
 import type { Sockets } from "../../src/runtime/sockets.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";
@@ -79,8 +80,8 @@ test("the bytes of a batch never change with acks=0, which gets no response", as
 test("a batch that awaits its response is unchanged by later records", async () => {
   const producer = client.producer({ batchBytes: 4_000 });
   await producer.send("t", { value: "first" });
-  const held = Promise.withResolvers<ProduceVerdict>();
-  cluster.onProduce = () => held.promise;
+  const held = Promise.withResolvers<void>();
+  cluster.onProduce = () => held.promise.then(() => "append");
   const sent = [];
   for (const letter of "abc") {
     sent.push(producer.send("t", { value: valueOf(letter) }));
@@ -89,7 +90,7 @@ test("a batch that awaits its response is unchanged by later records", async () 
   await expect.poll(() => batches.length).toBe(5);
   sent.push(producer.send("t", { value: valueOf("d") }));
   expect(batches.every(isUnchanged)).toBe(true);
-  held.resolve("append");
+  held.resolve();
   await Promise.all(sent);
 });
 
@@ -103,7 +104,16 @@ test("the records of one sendMany do not inherit each other's fields", async () 
   ];
   const results = await producer.sendMany("t", records);
   expect(results.map(({ offset }) => offset)).toEqual([0, 1, 2, 3]);
-  const stored = cluster.log("t").batches.flatMap(({ bytes }) => readBatch(bytes));
+  const textOf = (bytes: Uint8Array | null) => bytes && utf8Decode(bytes);
+  const stored = cluster.log("t").batches.flatMap(({ bytes }) => {
+    const header = readBatchHeader(bytes, 0);
+    const views = iterateRecords(recordBytesOf(bytes, { position: 0, header }), header);
+    return Array.from(views, (view) => ({
+      key: textOf(view.key),
+      value: textOf(view.value),
+      headers: view.readHeaders().map(({ key, value }) => ({ key, value: textOf(value) })),
+    }));
+  });
   expect(stored).toMatchObject(
     records.map(({ key = null, value, headers = {} }) => ({
       key,
