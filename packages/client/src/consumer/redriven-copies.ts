@@ -21,6 +21,8 @@ import type { TopicPartition } from "../types/topic.ts";
 import { Originals } from "./originals.ts";
 
 const markName = utf8Encode(redriveMarkHeader);
+/** Stepping from one record to the next is faster than searching through more bytes than this. */
+const searchedRecordBytesMax = 512;
 /** For how long a partition's copies are delivered unchecked after a read of originals failed. */
 const uncheckedForMs = 60_000;
 
@@ -58,7 +60,7 @@ export function markedCopyOf(
   return originalOffset === null ? null : { view, originalOffset };
 }
 
-/** Returns the marked copies of a batch. It parses the records only if the mark's name occurs. */
+/** Returns the marked copies of a batch. It parses small records only if the name occurs. */
 export function markedCopiesIn(
   batch: { topicPartition: TopicPartition; header: BatchHeader; recordBytes: Uint8Array },
   reader: Recipient,
@@ -66,7 +68,8 @@ export function markedCopiesIn(
   const { topicPartition, header, recordBytes } = batch;
   const copies: MarkedCopy[] = [];
   const { buffer, byteOffset, length } = recordBytes;
-  if (Buffer.from(buffer, byteOffset, length).indexOf(markName) < 0) return copies;
+  const isSearched = length < header.recordCount * searchedRecordBytesMax;
+  if (isSearched && Buffer.from(buffer, byteOffset, length).indexOf(markName) < 0) return copies;
   try {
     for (const view of iterateRecords(recordBytes, header)) {
       const copy = markedCopyOf(view, topicPartition, reader);
