@@ -3,8 +3,8 @@ import type { Millis } from "@sordini/base";
 /** The window with which a loop starts, and the one to which a quick network lets it shrink. */
 const initialBytes = 4 << 20;
 const bytesMin = 2 << 20;
-/** Larger responses would take long to arrive, and delay the first of their records. */
-const responseBytesMax = 4 << 20;
+/** In a larger response, even a partition's full share is small enough for `copyIfSmallView`. */
+const responseBytesMax = 3 << 20;
 /** A shorter wait is likely to be the event loop's own, which no window would avoid. */
 const waitMsMin = 10;
 /** A window keeps a size for at least this long, because shrinking may cause a short wait. */
