@@ -8,7 +8,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { link, paths, type View } from "../../src/ui/routing/links.ts";
 import { formatTime } from "../../src/ui/text/format.ts";
-import { describeConsole, expectAccessible, screenshot } from "./harness.ts";
+import { type ConsoleFixture, describeConsole, expectAccessible, screenshot } from "./harness.ts";
 
 const patient = { timeout: 90_000 };
 const views = Object.keys(paths) as View[];
@@ -101,6 +101,23 @@ async function expectOutOfDate(view: View, page: Page, survivor: string): Promis
   await expect.poll(() => textOf(page), { ...patient, message: view }).not.toMatch(blame);
 }
 
+async function openAll(fixture: ConsoleFixture): Promise<Map<View, Page>> {
+  // The tabs are hidden while they wait, because their requests would exceed one user's limit.
+  const pages = new Map<View, Page>();
+  for (const view of views) {
+    const page = await fixture.open(urlOf(view));
+    await loaded(page);
+    const green = greenOn[view];
+    if (green) await page.getByText(green, { exact: true }).first().waitFor();
+    else await setHidden(page, true);
+    expect({ view, text: await textOf(page) }).not.toMatchObject({
+      text: expect.stringContaining("last known data"),
+    });
+    pages.set(view, page);
+  }
+  return pages;
+}
+
 describeConsole("data that is no longer live", { brokers: 3 }, (fixture) => {
   test("a tab that was hidden is out of date until its data has been replaced", async () => {
     const page = await fixture.open(link("brokers"));
@@ -139,20 +156,7 @@ describeConsole("data that is no longer live", { brokers: 3 }, (fixture) => {
     await queue.add({ value: "mail" });
     const worker = queue.run(() => undefined);
 
-    // The tabs are hidden while they wait, because their requests would exceed one user's limit.
-    const pages = new Map<View, Page>();
-    for (const view of views) {
-      const page = await fixture.open(urlOf(view));
-      await loaded(page);
-      const green = greenOn[view];
-      if (green) await page.getByText(green, { exact: true }).first().waitFor();
-      else await setHidden(page, true);
-      expect({ view, text: await textOf(page) }).not.toMatchObject({
-        text: expect.stringContaining("last known data"),
-      });
-      pages.set(view, page);
-    }
-
+    const pages = await openAll(fixture);
     const groupPage = pages.get("group")!;
     await groupPage.getByText(/^Last commit/).waitFor();
     const killedAtMs = Date.now();

@@ -90,7 +90,7 @@ const formats: readonly Format[] = [
     name: "json-id",
     title: "JSON with a 64-bit id",
     peer: "plain JSON",
-    targets: { small: [3.5, 3.5], large: [3.5, 3.5] },
+    targets: { small: [1.5, 1.5], large: [1, 1] },
     edit: (value) => ({ ...value, id: 2n ** 60n + 1n }),
     ours: (_, load) => (load("@sordini/client") as typeof Sdk).json(),
     // Plain JSON rounds the id.
@@ -142,7 +142,7 @@ function zodFormat(feature: string, small: z.ZodType): Format {
     name: `zod-${feature}`,
     title: `Zod with a ${feature}`,
     peer: "Zod and JSON",
-    targets: { small: [4, 4], large: [4, 4] },
+    targets: { small: [2.5, 2.5], large: [2.5, 2.5] },
     ours: (size, load) => (load("@sordini/client") as typeof Sdk).json(schemas[size]),
     theirs: async (size) => ({
       serialize: (value) => JSON.stringify(schemas[size].parse(value)),

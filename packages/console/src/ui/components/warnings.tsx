@@ -14,7 +14,7 @@ export function Warnings({ sentences }: { sentences: readonly (string | null)[] 
   );
 }
 
-/** The banner of a lost quorum names the brokers that are down, so their socket errors are noise. */
+/** The banner of a lost quorum names the brokers that are down, so this omits socket errors. */
 function withoutKnownCause(sentence: string): string {
   if (lostQuorum.value === null) return sentence;
   return sentence.replace(/[:.] .*\bE(CONN|HOST|NET)[A-Z]+\b.*/, ".");
