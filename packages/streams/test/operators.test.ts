@@ -20,6 +20,7 @@ import {
   type WindowMeta,
 } from "../src/index.ts";
 import { noHeaders } from "../src/operators/headers.ts";
+import { pageLengthMax } from "../src/operators/join-buffer.ts";
 import { buildPlan } from "../src/topology/build-plan.ts";
 
 const a = { name: "a", key: string, value: string } as const;
@@ -471,7 +472,8 @@ describe("the store of an operator", () => {
       );
       return store.accessedLength;
     });
-    expect(Math.max(...costs)).toBeLessThan(100);
+    // A record also reads a page of its range of expiry, and writes it.
+    expect(Math.max(...costs)).toBeLessThan(100 + 2 * pageLengthMax);
   });
 });
 

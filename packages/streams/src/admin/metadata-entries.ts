@@ -19,7 +19,9 @@ export type MetadataEntry =
   /** Written before the records with these keys are committed. */
   | { readonly kind: "keys"; readonly pins: readonly KeyPin[] }
   /** Written after the first commit of source partitions, which are named like `orders-0`. */
-  | { readonly kind: "started"; readonly partitions: readonly string[] };
+  | { readonly kind: "started"; readonly partitions: readonly string[] }
+  /** Written before a store that needs format 3 is used. No other entry has that version. */
+  | { readonly kind: "format" };
 
 /** Written after all of its topics have been created. */
 interface ManifestEntry extends EntryTopicIds {
@@ -52,9 +54,11 @@ export interface AppMetadata {
   readonly started: ReadonlySet<string>;
   /** The pins in log order, including those that contradict an earlier one and are ignored. */
   readonly keyPins: readonly KeyPin[];
+  /** Whether the versions that know only format 2 refuse the app. */
+  readonly isFormat3: boolean;
 }
 
-const formatVersion = 2;
+const formatVersions = { min: 2, max: 3 } as const;
 const envelopeSchema = v.object({ format: v.literal(streamsEntryFormat), version: positive });
 const integer = v.pipe(v.number(), v.safeInteger());
 const rules = v.pipe(v.array(text), v.nonEmpty());
@@ -80,24 +84,26 @@ const entrySchema: v.GenericSchema<MetadataEntry> = v.variant("kind", [
   }),
   v.object({ kind: v.literal("keys"), pins: v.array(pinSchema) }),
   v.object({ kind: v.literal("started"), partitions: v.array(text) }),
+  v.object({ kind: v.literal("format") }),
 ]);
 
 export function encodeEntry(entry: MetadataEntry): string {
-  return JSON.stringify({ format: streamsEntryFormat, version: formatVersion, ...entry });
+  const version = entry.kind === "format" ? formatVersions.max : formatVersions.min;
+  return JSON.stringify({ format: streamsEntryFormat, version, ...entry });
 }
 
 /** Returns null unless the text is a valid entry of `app`. Throws for another format. */
 export function decodeEntry(app: string, json: string): MetadataEntry | null {
   const entry = parseJson(json);
   if (!v.is(envelopeSchema, entry)) return null;
-  if (entry.version > formatVersion) {
+  if (entry.version > formatVersions.max) {
     throw new StreamsError(
       "INVALID_INTERNAL_TOPIC",
       `A newer version of @sordini/streams wrote the metadata of app "${app}". ` +
         "Upgrade the package.",
     );
   }
-  if (entry.version < formatVersion) {
+  if (entry.version < formatVersions.min) {
     throw new StreamsError(
       "INVALID_INTERNAL_TOPIC",
       `A development version of @sordini/streams wrote the metadata of app "${app}". ` +
@@ -120,6 +126,7 @@ export function initialMetadata({ app, secret }: Pick<AppMetadata, "app" | "secr
     sourceStarts: [],
     started: new Set(),
     keyPins: [],
+    isFormat3: false,
   };
 }
 
@@ -135,6 +142,8 @@ export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMeta
       return { ...metadata, keyPins: [...metadata.keyPins, ...entry.pins] };
     case "started":
       return { ...metadata, started: new Set([...metadata.started, ...entry.partitions]) };
+    case "format":
+      return { ...metadata, isFormat3: true };
   }
 }
 

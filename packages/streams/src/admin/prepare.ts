@@ -5,7 +5,8 @@
 // 3. Create them.
 // 4. Record the manifest, their ids and the start offsets of new sources. No instance processes a
 //    record before that.
-// 5. Publish the description for tools.
+// 5. Record the format of the stored data, if a store needs a newer one.
+// 6. Publish the description for tools.
 
 import { hash } from "node:crypto";
 import { type Clock, counted } from "@sordini/base";
@@ -111,6 +112,7 @@ export async function prepareApp(
     if (!isRecorded())
       metadata = await recordManifest(client, { metadata, deployment, read }, options);
     if (!isRecorded()) continue;
+    await recordFormat(client, plan, metadata);
     const { secret, topicIds, started, revision } = metadata;
     const inputs = inputsOf(plan);
     const starts = metadata.sourceStarts.filter(({ topic }) => inputs.includes(topic));
@@ -316,6 +318,14 @@ async function recordManifest(
     sourceStarts: await lookUpStarts(client, newSources, from),
     startsOver,
   });
+}
+
+/** Keeps the versions that would misread one of the plan's stores from starting. */
+async function recordFormat(client: ClientApi, plan: Plan, metadata: AppMetadata): Promise<void> {
+  const stores = plan.subtopologies.flatMap((each) => each.stores);
+  if (metadata.isFormat3 || !stores.some(({ needsFormat3 }) => needsFormat3)) return;
+  await using producer = client.producer({ isTraced: false });
+  await sendEntry(producer, plan.name, { kind: "format" });
 }
 
 /** Records that `topics` belong to the app. Rejects if one of them belongs to anything else. */

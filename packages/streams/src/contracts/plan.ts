@@ -67,6 +67,8 @@ export interface StoreDefinition {
   readonly layout: string;
   /** Absent if the store has no values by key, like the buffer of a join. */
   readonly format?: StoreFormat;
+  /** Set if a version that knows only format 2 of Streams' stored data would misread the store. */
+  readonly needsFormat3?: boolean;
   /** For a store that the planner has added, the topic of the table or `keyBy` that it serves. */
   readonly owner?: string;
   /** Set if the store has the last record of each key in one of the user's topics. */

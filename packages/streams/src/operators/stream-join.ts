@@ -13,7 +13,7 @@ import { dropsNullKey, dropsNullValue } from "./checks.ts";
 import { type Codec, decodeTimed, encodeMessage } from "./codecs.ts";
 import { appendCover, coverOf, spanAround, splitCover, withCover } from "./covers.ts";
 import { asBytes, decodeHeaders, encodeHeaders } from "./headers.ts";
-import { JoinBuffer, listOf, type StoredRecord, withoutPartner } from "./join-buffer.ts";
+import { idOf, JoinBuffer, listOf, type StoredRecord } from "./join-buffer.ts";
 import type { KeyCodec } from "./keys.ts";
 import type { Joiner } from "./tables.ts";
 
@@ -89,10 +89,11 @@ export class StreamJoinOperator implements Operator {
     // The partner may have expired, or be delayed too, so the join cannot say that there is none.
     if (isUnmatched && this.#hasClosed(timeMs)) return this.#context.drop("late");
     const needsPartner = !this.#join.isLeftJoin && partners.length === 0;
-    const id = this.#add(leftSide + encodedKey, { values: leftValues, needsPartner }, message);
-    if (isUnmatched && id !== null) {
+    const list = leftSide + encodedKey;
+    const number = this.#add(list, { values: leftValues, needsPartner }, message);
+    if (isUnmatched && number !== null) {
       const copy = appendCover(this.#encodeUnmatched(message), message.meta);
-      this.#store.put(this.#unmatchedKey({ id, timeMs }), copy);
+      this.#store.put(this.#unmatchedKey({ list, number, timeMs }), copy);
     }
     const left = { timeMs, cover: coverOf(message.meta) };
     for (const partner of partners) {
@@ -134,12 +135,12 @@ export class StreamJoinOperator implements Operator {
     return this.#store.timeMs - beforeMs - afterMs - graceMs;
   }
 
-  /** Buffers a record and returns its id, or returns null if it has expired. */
+  /** Buffers a record and returns its number, or returns null if it has expired. */
   #add(
     list: string,
     { values, needsPartner }: { readonly values: Codec; readonly needsPartner: boolean },
     { value, original, meta }: Message,
-  ): string | null {
+  ): number | null {
     const { timeMs } = meta;
     if (timeMs < this.#oldestMs) return null;
     const text = appendCover(values.encode(value, original), meta);
@@ -148,7 +149,7 @@ export class StreamJoinOperator implements Operator {
 
   /**
    * Searches the buffer. It skips expired records, because the task deletes those only between
-   * input records.
+   * input records, and by ranges of time.
    */
   #find(list: string, fromMs: number, toMs: number): StoredRecord[] {
     return this.#buffer.find(list, { fromMs: Math.max(fromMs, this.#oldestMs), toMs });
@@ -165,14 +166,15 @@ export class StreamJoinOperator implements Operator {
     return timeMs + this.#join.afterMs + this.schedule.delayMs <= this.#store.timeMs;
   }
 
-  #unmatchedKey({ id, timeMs }: Pick<StoredRecord, "id" | "timeMs">): string {
-    return scheduledKey(timeMs + this.#join.afterMs, unmatched + id);
+  #unmatchedKey({ list, number, timeMs }: Pick<StoredRecord, "list" | "number" | "timeMs">): string {
+    return scheduledKey(timeMs + this.#join.afterMs, unmatched + idOf(list, number));
   }
 
   #expire(entry: ScheduledEntry): void {
     if (!entry.id.startsWith(unmatched)) {
-      if (entry.value === withoutPartner) this.#context.drop("unmatched");
-      return this.#buffer.remove(entry.id);
+      const count = this.#buffer.expire(entry);
+      for (let i = 0; i < count; i++) this.#context.drop("unmatched");
+      return;
     }
     const encodedKey = listOf(entry.id).slice(unmatched.length + leftSide.length);
     const { keys, leftValues } = this.#join;

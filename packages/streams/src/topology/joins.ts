@@ -79,7 +79,7 @@ export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outl
   const layout = `${kind} ${bounds}, with ${join.keys.description}, ${values}`;
   const outlet = addOperator([left, right], {
     label,
-    store: left.graph.addStore(options.name, layout),
+    store: Object.assign(left.graph.addStore(options.name, layout), { needsFormat3: true }),
     time: {
       spanMs: join.beforeMs + join.afterMs + join.graceMs,
       graceMs: join.graceMs,

@@ -23,13 +23,14 @@ export class TaskHarness {
 
   constructor(
     subject: ((sources: Sources) => void) | Subtopology,
-    options: Partial<TaskOptions> = {},
+    options: Partial<TaskOptions & Pick<TaskHarness, "stores">> = {},
   ) {
     const subtopology =
       typeof subject === "function"
         ? (buildPlan("test", subject).subtopologies[0] as Subtopology)
         : subject;
-    this.stores = new Map(subtopology.stores.map(({ name }) => [name, new MemoryStore()]));
+    this.stores =
+      options.stores ?? new Map(subtopology.stores.map(({ name }) => [name, new MemoryStore()]));
     this.options = {
       subtopology,
       partition: 0,

@@ -12,6 +12,8 @@ import { partsOf } from "./parts.ts";
 
 /** Beyond this length, the oldest positions are forgotten, and their stores need a rebuild. */
 const textLengthMax = 2_500;
+/** Separates the positions from the result of `encodeFence`. */
+const fenceSeparator = "|format=3|";
 
 interface Entry {
   readonly generation: number;
@@ -25,6 +27,8 @@ interface SourceEntries {
   readonly firstOffset: number;
   /** By the part's id. */
   readonly entries: Map<string, Entry>;
+  /** The ids of the stores that need format 3, including retired ones. */
+  readonly fenced: Set<string>;
 }
 
 /** The positions of all parts that a task has or once had, in each of its sources. */
@@ -40,6 +44,11 @@ export class Positions {
     this.times = new Map([...times].filter(([, time]) => hasWatermarks(time)));
     for (const { topicName } of subtopology.sources) {
       this.#addSource(topicName, parts?.get(topicName), lives);
+    }
+    const stores = subtopology.stores.filter(({ needsFormat3 }) => needsFormat3);
+    for (const { id, topic, sources } of this.parts) {
+      if (!stores.some(({ changelogTopic }) => changelogTopic === topic)) continue;
+      for (const source of sources) this.#source(source).fenced.add(id);
     }
   }
 
@@ -91,9 +100,9 @@ export class Positions {
 
   #addSource(topic: string, text: string | undefined, lives: PartLives): void {
     const committed = this.committed(topic);
-    const { firstOffset, entries } = decodeEntries(text ?? String(committed.offset));
+    const { firstOffset, entries, fenced } = decodeEntries(text ?? String(committed.offset));
     const offset = Math.min(firstOffset, committed.offset);
-    this.#sources.set(topic, { firstOffset: offset, entries });
+    this.#sources.set(topic, { firstOffset: offset, entries, fenced });
     // Every part stops here, and those of this topology then continue.
     for (const [id, entry] of [...entries].filter(([, { position }]) => position === null)) {
       entries.delete(id);
@@ -169,7 +178,9 @@ function hasWatermarks({ watermarks }: SourceTime): boolean {
   return Object.keys(watermarks).length > 0;
 }
 
-function encodeEntries({ firstOffset, entries }: SourceEntries): string {
+function encodeEntries(source: SourceEntries): string {
+  const { firstOffset, entries } = source;
+  const fence = encodeFence(source);
   for (let forgotten = 0; ; forgotten++) {
     const groups = Map.groupBy(entries, ([, { position }], index) =>
       position === null ? "" : encodePosition(index < forgotten ? { offset: -1 } : position),
@@ -180,9 +191,26 @@ function encodeEntries({ firstOffset, entries }: SourceEntries): string {
       );
       return ids.join(" ") + position;
     });
-    const text = [firstOffset, ...texts].join("|");
+    const text = [firstOffset, ...texts].join("|") + fence;
     if (text.length <= textLengthMax || forgotten >= entries.size) return text;
   }
+}
+
+/**
+ * A running instance that knows only format 2 does not read the app's metadata again, but it reads
+ * the positions whenever it takes over a task, and the last one of each part counts. These say that
+ * the positions of the fenced stores are forgotten, so it stops. They also say that no other part
+ * is behind, because it would first replay for that part, and commit what it had read here.
+ */
+function encodeFence({ entries, fenced }: SourceEntries): string {
+  if (fenced.size === 0) return "";
+  const behind: string[] = [];
+  const forgotten: string[] = [];
+  for (const [id, { generation, position }] of entries) {
+    if (fenced.has(id)) forgotten.push(`${id}.${generation}`);
+    else if (position !== null) behind.push(`${id}.${generation}`);
+  }
+  return `${fenceSeparator}${behind.join(" ")}|${forgotten.join(" ")};offset=-1`;
 }
 
 function encodePosition({ offset, time, isFilling, hasBegun, isReplaying }: Position): string {
@@ -194,7 +222,9 @@ function encodePosition({ offset, time, isFilling, hasBegun, isReplaying }: Posi
 }
 
 function decodeEntries(text: string): SourceEntries {
-  const [firstOffset, ...groups] = text.split("|");
+  const [positions = "", fence = ""] = text.split(fenceSeparator);
+  const fenced = new Set(fence.split("|")[1]?.match(/\w+(?=\.)/g));
+  const [firstOffset, ...groups] = positions.split("|");
   const entries = new Map<string, Entry>();
   for (const group of groups) {
     const [ids = "", ...pairs] = group.split(";");
@@ -205,7 +235,7 @@ function decodeEntries(text: string): SourceEntries {
       entries.set(id, { generation: Number(generation), position, marks });
     }
   }
-  return { firstOffset: Number(firstOffset), entries };
+  return { firstOffset: Number(firstOffset), entries, fenced };
 }
 
 function decodePosition(pairs: readonly string[]): Position {
