@@ -166,7 +166,11 @@ export class StreamJoinOperator implements Operator {
     return timeMs + this.#join.afterMs + this.schedule.delayMs <= this.#store.timeMs;
   }
 
-  #unmatchedKey({ list, number, timeMs }: Pick<StoredRecord, "list" | "number" | "timeMs">): string {
+  #unmatchedKey({
+    list,
+    number,
+    timeMs,
+  }: Pick<StoredRecord, "list" | "number" | "timeMs">): string {
     return scheduledKey(timeMs + this.#join.afterMs, unmatched + idOf(list, number));
   }
 

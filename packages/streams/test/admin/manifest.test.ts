@@ -93,7 +93,7 @@ describe("metadata entries", () => {
     expect([...reserved, ...topicIds, ...started]).toEqual(["orders-0"]);
   });
 
-  test.each([1, 3])("of format %i are refused, not skipped", (version) => {
+  test.each([1, 4])("of format %i are refused, not skipped", (version) => {
     const text = encodeEntry(manifest).replace('"version":2', `"version":${version}`);
     expect(() => decodeEntry("a", text)).toThrow("version of @sordini/streams");
   });

@@ -27,6 +27,8 @@ export const edges = [
   "jumpMsMin",
   "marksMax",
   "noteLengthMax",
+  "pageLengthMax",
+  "rangeMsMax",
   "refusalAgeMax",
   "windowsPerRecordMax",
 ] as const;

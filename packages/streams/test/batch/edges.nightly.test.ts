@@ -61,7 +61,39 @@ function idleWatermarks(idlePartitionMs: number) {
   };
 }
 
+/** Returns the driver of an inner join, in which a left record expires a day after its time. */
+function joinForOneDay() {
+  const options = { name: "pairs", withinMs: { before: 0, after: 86_400_000 }, graceMs: 0 };
+  const app = topology("app", ({ stream }) => {
+    const all = stream(input);
+    const [left, right] = [all.filter((side) => side === "l"), all.filter((side) => side === "r")];
+    left.join(right, () => "pair", options).to(out);
+  });
+  return testDriver(app);
+}
+
 const cases: Record<Edge, () => Promise<void> | void> = {
+  async pageLengthMax() {
+    const driver = joinForOneDay();
+    const keys = Array.from({ length: 600 }, (_, length) => "k".repeat(length));
+    for (const key of keys) await driver.send(input, { key, value: "l", timestampMs: 0 });
+    await driver.crash();
+    await driver.send(input, { key: "other", value: "r", timestampMs: 86_401_000 });
+    expect(driver.counts.unmatched).toBe(keys.length);
+  },
+  async rangeMsMax() {
+    const driver = joinForOneDay();
+    const send = (value: string, timestampMs: number) =>
+      driver.send(input, { key: "k", value, timestampMs });
+    await send("l", 0);
+    // The left record has expired, so it is no partner of a delayed record, although it is stored.
+    await send("r", 86_400_999);
+    await send("r", 86_400_000);
+    expect(driver.read(out)).toEqual([]);
+    expect(driver.counts.unmatched).toBe(0);
+    await send("r", 86_401_000);
+    expect(driver.counts.unmatched).toBe(1);
+  },
   async jumpMsMin() {
     const windows = hopping({ sizeMs: 1, advanceMs: 1, graceMs: 0 });
     const app = topology("app", ({ stream }) => void stream(input).window(windows).count("n"));
