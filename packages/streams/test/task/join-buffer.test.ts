@@ -17,7 +17,7 @@ interface Released {
   readonly late: number;
 }
 
-const released = readFileSync(new URL("released-joins.jsonl", import.meta.url), "utf8")
+const released = readFileSync(new URL("./released-joins.jsonl", import.meta.url), "utf8")
   .trim()
   .split("\n")
   .map((line) => JSON.parse(line) as Released);

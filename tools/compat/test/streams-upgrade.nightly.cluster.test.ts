@@ -1,13 +1,14 @@
 // These tests run the code of 1.0.0-rc.5, which knows only format 2 of Streams' stored data.
 
+import { mkdtempDisposableSync } from "node:fs";
 import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as sdk from "@sordini/client";
-import { startCluster } from "@sordini/compat/test-cluster";
+import * as streams from "@sordini/streams";
 import { installCommit, type InstalledCommit } from "@sordini/toolkit/install-commit";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import * as streams from "../../src/index.ts";
-import { createTopics, read, runningTasks, stateDirectory, until } from "./support.ts";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { startCluster } from "../src/test-cluster.ts";
 
 interface Version {
   readonly sdk: typeof sdk;
@@ -36,13 +37,31 @@ beforeAll(async () => {
 
 afterAll(() => cleanup.disposeAsync());
 
+function stateDirectory(): string {
+  return cleanup.use(mkdtempDisposableSync(join(tmpdir(), "sordini-streams-"))).path;
+}
+
+async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
+  await vi.waitUntil(condition, { timeout: 100_000, interval: 10 });
+}
+
+function runningTasks({ tasks }: Pick<streams.App<unknown>, "tasks">): number {
+  return tasks.filter(({ state }) => state === "running").length;
+}
+
+async function valuesIn(name: string): Promise<(string | null)[]> {
+  await using consumer = current.client.consumer({ from: "earliest", stopAtEnd: true });
+  const records = consumer.subscribe({ name, value: sdk.string });
+  return await Array.fromAsync(records, ({ value }) => value);
+}
+
 /** The partner of each left record is in the next round, so every round leaves state behind. */
 async function createApp(name: string, kind: "join" | "leftJoin" | "count") {
   const topicOf = (suffix: string, { string } = sdk) =>
     ({ name: `${name}-${suffix}`, key: string, value: string }) as const;
   const { client } = current;
-  const topics = ["left", "right", "out", "dead"].map((suffix) => topicOf(suffix));
-  await createTopics(client, partitions, topics);
+  const topics = ["left", "right", "out", "dead"].map((suffix) => topicOf(suffix).name);
+  await client.admin().createTopics(topics.map((topic) => ({ name: topic, partitions })));
   let rounds = 0;
   const keysOf = (round: number) =>
     Array.from({ length: recordsPerRound }, (_, i) => `${round}.${i}`);
@@ -75,11 +94,11 @@ async function createApp(name: string, kind: "join" | "leftJoin" | "count") {
     },
     async expectEachPairOnce() {
       const keys = Array.from({ length: rounds - 1 }, (_, round) => keysOf(round + 1)).flat();
-      const found = async () => (await read(client, topicOf("out"))).map(({ value }) => value);
+      const found = () => valuesIn(`${name}-out`);
       await until(async () => (await found()).length >= keys.length);
       expect(new Set(await found())).toEqual(new Set(keys.map((key) => `${key}&${key}`)));
       expect(await found()).toHaveLength(keys.length);
-      expect(await read(client, topicOf("dead"))).toEqual([]);
+      expect(await valuesIn(`${name}-dead`)).toEqual([]);
     },
   };
 }
