@@ -2,14 +2,14 @@ import { uniquePartitions } from "../cluster/leader-calls.ts";
 import { listOffsets, offsetKinds, timestampOf } from "../cluster/offsets.ts";
 import { toTopicPartition } from "../cluster/topic-partitions.ts";
 import type { AssignedPartition } from "../consumer/assigned-partition.ts";
-import { BatchIteration, type IterationContext } from "../consumer/batch-iteration.ts";
+import { Iteration, type IterationContext } from "../consumer/iteration.ts";
 import { moveWarnings } from "../consumer/move-warnings.ts";
 import { NamedPartitions } from "../consumer/named-partitions.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
-import { RecordIteration } from "../consumer/record-iteration.ts";
+import { Loop } from "../consumer/loop.ts";
 import { checkOffset, isPartitionSource } from "../consumer/start.ts";
 import { SordiniError, TimeoutError } from "../errors.ts";
-import { groupLoop } from "../group/group-loop.ts";
+import { GroupLoop } from "../group/group-loop.ts";
 import { Membership, type MembershipOptions } from "../group/membership.ts";
 import { type GroupSettings, needsAutoCommitMs, needsGroup } from "../group/settings.ts";
 import { fetchCommitted } from "../group/committed-offsets.ts";
@@ -73,7 +73,7 @@ export interface ConsumerContext extends Omit<IterationContext, "provider" | "si
 }
 
 interface Running {
-  readonly iteration: BatchIteration;
+  readonly iteration: Iteration;
   readonly membership: Membership | null;
 }
 
@@ -86,7 +86,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
   readonly #closing = new AbortController();
   #running: Running | null = null;
   /** The error that ended the previous iteration. */
-  #failure: BatchIteration["failure"] = null;
+  #failure: Iteration["failure"] = null;
   /** The latest membership, even if it has ended. */
   #latest: Membership | null = null;
   readonly #onEnd = (): void => {
@@ -103,14 +103,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     sources: Sources<S>,
     options: IterationOptions = {},
   ): AsyncIterableIterator<RecordsOf<S>> {
-    const { iteration, membership } = this.#beginLoop(listOf(sources), options);
-    const records = new RecordIteration(iteration, this.#context.runtime, (assigned) =>
-      membership?.ownerships.find(assigned)?.skipTo(assigned.position),
-    );
-    const loop: AsyncIterableIterator<unknown> =
-      membership === null
-        ? records
-        : groupLoop(membership, records, ({ offset }) => ({ offset, nextOffset: offset + 1 }));
+    const loop = this.#loop("records", listOf(sources), options);
     return loop as AsyncIterableIterator<RecordsOf<S>>;
   }
 
@@ -118,16 +111,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     sources: Sources<S>,
     options: IterationOptions = {},
   ): AsyncIterableIterator<ConsumedBatch<RecordsOf<S>>> {
-    const { iteration, membership } = this.#beginLoop(listOf(sources), options);
-    const loop: AsyncIterableIterator<unknown> =
-      membership === null
-        ? iteration
-        : groupLoop(membership, iteration, (batch) => ({
-            offset: batch.firstOffset,
-            nextOffset: batch.nextOffset,
-            // A reader that follows the position, as Streams does, needs the empty batches too.
-            isPassedOver: options.onProgress === undefined && batch.isEmpty,
-          }));
+    const loop = this.#loop("batches", listOf(sources), options);
     return loop as AsyncIterableIterator<ConsumedBatch<RecordsOf<S>>>;
   }
 
@@ -345,6 +329,18 @@ export class RecordConsumer implements Consumer, OffsetSource {
     throw overdue.signal.reason;
   }
 
+  #loop(
+    items: "records" | "batches",
+    sources: readonly (Source | RegExp)[],
+    options: IterationOptions,
+  ): AsyncIterableIterator<unknown> {
+    const { iteration, membership } = this.#beginLoop(sources, options);
+    // A reader that follows the position, as Streams does, needs the empty batches too.
+    const needsEmptyBatches = options.onProgress !== undefined;
+    const member = membership && new GroupLoop(membership, { needsEmptyBatches });
+    return new Loop(iteration, items, member);
+  }
+
   #beginLoop(sources: readonly (Source | RegExp)[], options: IterationOptions): Running {
     checkOptionNames(options, {
       subject: "an iteration",
@@ -361,7 +357,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     if (!sources.every(isNamed)) throw needsGroup("a RegExp");
     const warnOfMove = moveWarnings(this.#context.runtime);
     const provider = new NamedPartitions({ ...this.#context, sources, warnOfMove });
-    const iteration = new BatchIteration({
+    const iteration = new Iteration({
       ...this.#context,
       provider,
       signal,
@@ -432,7 +428,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     }
   }
 
-  #assigned(topicPartition: TopicPartition): readonly [BatchIteration, AssignedPartition] {
+  #assigned(topicPartition: TopicPartition): readonly [Iteration, AssignedPartition] {
     const iteration = this.#running?.iteration;
     const assigned = iteration?.find(topicPartition);
     if (iteration !== undefined && assigned !== undefined) return [iteration, assigned];

@@ -1,14 +1,30 @@
-import { type EpochEnd, EpochHistory, type Millis } from "@sordini/base";
+import { type EpochEnd, EpochHistory, Fifo, type Millis } from "@sordini/base";
 import { latestEpochs } from "../cluster/commit-metadata.ts";
 import type { SordiniError } from "../errors.ts";
 import type { TopicDefinition, TopicPartition } from "../types/topic.ts";
 import type { Stuck } from "../retries/wait-reporter.ts";
+import type { OpenBatch } from "./open-batch.ts";
 import { ReadAhead } from "./read-ahead.ts";
+import type { FetchedBatch } from "./record.ts";
+import type { Queueable } from "./round-robin.ts";
 
 /** The fetch loop that delivers a partition's batches. */
 interface BatchSource {
   unassign(partition: AssignedPartition): void;
   onDemandChanged(partition: AssignedPartition): void;
+}
+
+/** The batches of one response that a partition holds. See `Chunk`. */
+export interface BufferedChunk {
+  readonly partition: AssignedPartition;
+  readonly fetchedAtMs: Millis;
+  readonly isRead: boolean;
+  next(
+    onSkipped: (partition: AssignedPartition, isMarker: boolean) => void,
+    progress: { onCompacted(partition: AssignedPartition, compactedEnd: number): void } | null,
+  ): FetchedBatch | Promise<FetchedBatch> | null;
+  rewindTo(offset: number): void;
+  release(): void;
 }
 
 /** The topic id and leader epoch with which a partition is fetched. */
@@ -33,7 +49,7 @@ export type PauseReason = "application" | "rebalance";
 /** How many leader epochs a partition remembers. */
 const epochsMax = 64;
 
-/** The fetch state of one partition that the consumer is reading. */
+/** The state of one partition that the consumer is reading, from its fetches to its cursor. */
 export class AssignedPartition implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
@@ -48,7 +64,7 @@ export class AssignedPartition implements TopicPartition {
   isAtStart = false;
   /** The offset of the next record to deliver to the application. */
   position: number;
-  /** The offset after the last delivered batch, where a new fetch resumes. */
+  /** The offset after the last opened batch, where a new fetch resumes. */
   nextOffset: number;
   /**
    * The leader epoch of the last consumed batch, or of the committed offset. The leader uses it to
@@ -69,15 +85,25 @@ export class AssignedPartition implements TopicPartition {
   endOffset: number;
   /** Increases with each seek or leader change. Lookups with an older id are stale. */
   assignmentId = 0;
-  /** Increases when the rest of the current batch must be discarded. */
+  /** Increases with each move, which makes a running offset reset obsolete. */
   version = 0;
   /** Counts `seek` calls, so that the last call wins even if an earlier one finishes later. */
   seeks = 0;
   /** The partition is fetched only while this set is empty. */
   readonly pauses = new Set<PauseReason>();
   readonly readAhead = new ReadAhead();
-  /** Whether it waits in the `ChunkBuffer` for its next batch to be read. */
+  /** The fetched batches from `nextOffset` on, as the broker has sent them. */
+  readonly chunks = new Fifo<BufferedChunk>();
+  #batch: OpenBatch | null = null;
+  /** Set while the next record waits for the thread pool, a schema or the originals of copies. */
+  preparation: AbortController | null = null;
+  /** The batches that count against the memory, so that a move can drop them all. */
+  readonly retained = new Set<OpenBatch>();
+  retainedBytes = 0;
+  /** Whether it is in the rotation of the `RecordBuffer`. */
   isQueued = false;
+  /** Stands for it in the queue for memory, because a due retry must still get a turn. */
+  readonly ticket: Queueable & { readonly partition: AssignedPartition };
   /** The fetch loop that delivers its batches, or null while it is not attached to one. */
   source: BatchSource | null = null;
   /** How it was last attached to a fetch loop. */
@@ -106,6 +132,18 @@ export class AssignedPartition implements TopicPartition {
     this.position = start.offset;
     this.nextOffset = start.offset;
     this.endOffset = start.endOffset;
+    this.ticket = { topic, partition: this, isQueued: false };
+  }
+
+  /** The decompressed batch with the records from `position` to `nextOffset`, or null. */
+  get batch(): OpenBatch | null {
+    return this.#batch;
+  }
+
+  set batch(batch: OpenBatch | null) {
+    this.#batch = batch;
+    this.readAhead.isBusy = batch !== null;
+    this.source?.onDemandChanged(this);
   }
 
   get isFinished(): boolean {
@@ -172,11 +210,29 @@ export class AssignedPartition implements TopicPartition {
   moveTo(offset: number, leaderEpoch?: number): void {
     if (leaderEpoch !== undefined) this.leaderEpoch = leaderEpoch;
     else if (offset > this.nextOffset) this.leaderEpoch = -1;
-    this.epochs = offset > this.nextOffset ? EpochHistory.empty : this.epochs.truncateTo(offset);
-    this.readFrom = Math.min(this.readFrom, offset);
+    if (offset > this.nextOffset) this.epochs = EpochHistory.empty;
+    this.dropBatches();
+    this.rewindTo(offset);
     this.position = offset;
-    this.nextOffset = offset;
     this.isAtStart = false;
     this.version++;
+  }
+
+  /** Forgets that the batches from `offset` on have been opened. */
+  rewindTo(offset: number): void {
+    this.epochs = this.epochs.truncateTo(offset);
+    this.readFrom = Math.min(this.readFrom, offset);
+    this.nextOffset = offset;
+  }
+
+  dropBatches(): void {
+    this.cancelPreparation();
+    for (const batch of this.retained) batch.drop();
+    if (this.batch !== null) this.batch = null;
+  }
+
+  cancelPreparation(): void {
+    this.preparation?.abort();
+    this.preparation = null;
   }
 }

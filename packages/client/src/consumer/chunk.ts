@@ -13,7 +13,7 @@ import { SordiniError } from "../errors.ts";
 import { decompressOffLoop, isForOffLoop } from "../runtime/off-loop.ts";
 import { AbortedBatchFilter } from "../cluster/aborted-batches.ts";
 import { checkMessageFormat, type FetchedPartition } from "../cluster/fetch-responses.ts";
-import type { AssignedPartition } from "./assigned-partition.ts";
+import type { AssignedPartition, BufferedChunk } from "./assigned-partition.ts";
 import type { FetchLoop } from "./fetch-loop.ts";
 import type { ProgressReporter } from "./progress-reporter.ts";
 import { toCorruptError, FetchedBatch } from "./record.ts";
@@ -33,7 +33,7 @@ export interface ChunkOptions {
 }
 
 /** The batches of one partition from one response, which are read in order. */
-export class Chunk {
+export class Chunk implements BufferedChunk {
   readonly partition: AssignedPartition;
   readonly #options: ChunkOptions;
   /** Null if the response has no aborted batches. */
@@ -52,8 +52,13 @@ export class Chunk {
     return this.#position >= this.#options.bytes.length;
   }
 
-  /** Makes `next` return its last batch again, from the partition's `nextOffset`. */
-  rewind(): void {
+  get fetchedAtMs(): Millis {
+    return this.#options.fetchedAtMs;
+  }
+
+  /** Makes `next` return its last batch again, from `offset` on. */
+  rewindTo(offset: number): void {
+    this.partition.rewindTo(offset);
     this.#position = this.#lastBatchPosition;
   }
 
@@ -65,15 +70,15 @@ export class Chunk {
 
   /**
    * Returns the next batch with records for the application, or null at the end, and advances the
-   * partition's `nextOffset`. Returns a promise if the batch is decompressed on the thread pool;
-   * that resolves to null if a seek intervened. Throws CORRUPT_MESSAGE for corrupt data.
+   * partition's `nextOffset`. Returns a promise if the batch is decompressed on the thread pool.
+   * Throws CORRUPT_MESSAGE for corrupt data.
    *
    * Markers and aborted batches are not decoded. `onSkipped` is called after each of them.
    */
   next(
     onSkipped: (partition: AssignedPartition, isMarker: boolean) => void,
-    progress: ProgressReporter | null,
-  ): FetchedBatch | Promise<FetchedBatch | null> | null {
+    progress: Pick<ProgressReporter, "onCompacted"> | null,
+  ): FetchedBatch | Promise<FetchedBatch> | null {
     const { bytes, partition } = this.#options;
     partition.readAhead.wasServed = true;
     while (this.#position < bytes.length && !partition.isFinished) {
@@ -124,7 +129,7 @@ export class Chunk {
     readonly position: number;
     readonly header: BatchHeader;
     readonly firstOffset: number;
-  }): FetchedBatch | Promise<FetchedBatch | null> {
+  }): FetchedBatch | Promise<FetchedBatch> {
     const { bytes, partition, result, maxDecompressedBytes } = this.#options;
     const { position, header, firstOffset } = located;
     const topicPartition = { topic: partition.topic, partition: partition.partition };
@@ -143,10 +148,8 @@ export class Chunk {
     const { compression: codec, sizeBytes } = header;
     const block = bytes.subarray(position + batchOverheadBytes, position + sizeBytes);
     if (isForOffLoop(codec, block)) {
-      const { version } = partition;
       return decompressOffLoop(codec, { bytes: block, bytesMax: maxDecompressedBytes }).then(
-        (recordBytes) =>
-          partition.version === version ? new FetchedBatch({ ...source, recordBytes }) : null,
+        (recordBytes) => new FetchedBatch({ ...source, recordBytes }),
         (error: unknown) => {
           throw toCorruptError(source, error);
         },
@@ -155,7 +158,7 @@ export class Chunk {
     try {
       const decompression = { compression: nodeCompression, bytesMax: maxDecompressedBytes };
       const plain = recordBytesOf(bytes, located, decompression);
-      // A codec returns even a tiny batch in a large buffer, which no backlog would count.
+      // A codec returns even a tiny batch in a large buffer, which `BatchMemory` would not count.
       const recordBytes = codec === "none" ? plain : copyIfSmallView(plain);
       return new FetchedBatch({ ...source, recordBytes });
     } catch (error) {

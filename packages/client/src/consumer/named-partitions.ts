@@ -6,7 +6,7 @@ import type { ConsumerSettings } from "../options/options.ts";
 import type { PartitionSource, Source } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { AssignedPartition } from "./assigned-partition.ts";
-import type { BatchIteration, PartitionProvider } from "./batch-iteration.ts";
+import type { Iteration, PartitionProvider } from "./iteration.ts";
 import type { WarnOfMove } from "./move-warnings.ts";
 import { definitionOf, findStarts, isPartitionSource, partitionsOf, topicNameOf } from "./start.ts";
 
@@ -34,7 +34,7 @@ export class NamedPartitions implements PartitionProvider {
     return this.#hasBegun && (this.#pending.length === 0 || this.shortfall !== null);
   }
 
-  async start(iteration: BatchIteration): Promise<void> {
+  async start(iteration: Iteration): Promise<void> {
     const { sources, settings, warnOfMove } = this.#context;
     const { stopAtEnd, outOfRange } = settings;
     try {
@@ -61,7 +61,7 @@ export class NamedPartitions implements PartitionProvider {
     iteration.wake();
   }
 
-  onMetadata(iteration: BatchIteration): void {
+  onMetadata(iteration: Iteration): void {
     const { metadata } = this.#context;
     for (const partition of iteration.partitions) {
       const topic = metadata.topic(partition.topic);
@@ -78,7 +78,7 @@ export class NamedPartitions implements PartitionProvider {
    * iteration fails, because the original end offset can no longer be reached.
    */
   #switchToRecreated(
-    iteration: BatchIteration,
+    iteration: Iteration,
     partition: AssignedPartition,
     { name, topicId, partitions }: TopicInfo,
   ): void {
@@ -104,7 +104,7 @@ export class NamedPartitions implements PartitionProvider {
   }
 
   /** Reads partitions that were added to a topic from their beginning. */
-  #addPartitions(iteration: BatchIteration): void {
+  #addPartitions(iteration: Iteration): void {
     const { sources, metadata, settings } = this.#context;
     if (settings.stopAtEnd) return;
     for (const source of sources) {

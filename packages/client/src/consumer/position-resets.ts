@@ -9,7 +9,7 @@ import type { AssignedPartition } from "./assigned-partition.ts";
 import type { WarnOfMove } from "./move-warnings.ts";
 import type { ResolvedOffset } from "./start.ts";
 
-/** The part of `BatchIteration` that moves partitions. */
+/** The part of `Iteration` that moves partitions. */
 interface Iteration {
   readonly isOver: boolean;
   offsetOf(position: TopicPartition & { readonly from: StartPosition }): Promise<ResolvedOffset>;

@@ -8,7 +8,7 @@ import type { PartitionProgress } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 
-/** The methods of `BatchIteration` that the reporter calls. */
+/** The methods of `Iteration` that the reporter calls. */
 interface Iteration {
   find(partition: TopicPartition): AssignedPartition | undefined;
   withRequestContext<T>(send: (context: LeadersContext) => Promise<T>): Promise<T>;
@@ -89,7 +89,11 @@ export class ProgressReporter {
       if (state.reported?.position === position && state.reported.isAtEnd === isAtEnd) continue;
       const { lastStableOffset } = state;
       state.reported = { topic, partition, position, isAtEnd, lastStableOffset, leaderEpoch };
-      onProgress(state.reported);
+      try {
+        onProgress(state.reported);
+      } catch (error) {
+        return iteration.fail(error);
+      }
     }
   }
 

@@ -32,8 +32,8 @@ export class ActiveWork {
   }
 
   /** Starts the processing timer of work that is not active. */
-  begin(work: Work): void {
-    work.active = { work, sinceMs: this.#clock.monotonicMs(), index: this.#active.length };
+  begin(work: Work, nowMs = this.#clock.monotonicMs()): void {
+    work.active = { work, sinceMs: nowMs, index: this.#active.length };
     this.#active.push(work.active);
   }
 
@@ -42,13 +42,13 @@ export class ActiveWork {
     if (active !== null) active.sinceMs = Infinity;
   }
 
-  end(work: Work): void {
+  end(work: Work, nowMs?: Millis): void {
     if (work.active !== null) {
       const last = this.#active.pop() as Activity;
       last.index = work.active.index;
       if (last !== work.active) this.#active[last.index] = last;
       work.active = null;
-      this.#lateWork?.onEnded(work);
+      this.#lateWork?.onEnded(work, nowMs);
     }
     if (work.ownership.isReleased) this.onReleased();
     this.#changes.notify();

@@ -1,3 +1,4 @@
+import type { Millis } from "@sordini/base";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Ownership, Work } from "./ownership.ts";
 
@@ -9,20 +10,20 @@ const message =
 export class LateWork {
   readonly #runtime: Runtime;
   readonly #group: string;
-  readonly #hasLease: () => boolean;
+  readonly #hasLease: (nowMs?: Millis) => boolean;
   /** The first offset that ended without a lease. A frozen member learns of its loss only later. */
   readonly #suspects = new Map<Ownership, number>();
   readonly #reported = new WeakSet<Ownership>();
 
-  constructor(runtime: Runtime, group: string, hasLease: () => boolean) {
+  constructor(runtime: Runtime, group: string, hasLease: (nowMs?: Millis) => boolean) {
     this.#runtime = runtime;
     this.#group = group;
     this.#hasLease = hasLease;
   }
 
-  onEnded({ ownership, offset }: Work): void {
+  onEnded({ ownership, offset }: Work, nowMs?: Millis): void {
     if (ownership.isReleased) this.#report(ownership, offset);
-    else if (!this.#hasLease() && !this.#suspects.has(ownership)) {
+    else if (!this.#hasLease(nowMs) && !this.#suspects.has(ownership)) {
       this.#suspects.set(ownership, offset);
     }
   }

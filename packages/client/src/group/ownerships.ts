@@ -1,7 +1,7 @@
 import { partitionKey } from "@sordini/base";
 import { Notifier } from "../retries/notifier.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
-import type { BatchIteration } from "../consumer/batch-iteration.ts";
+import type { Iteration } from "../consumer/iteration.ts";
 import type { WarnOfMove } from "../consumer/move-warnings.ts";
 import { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -17,7 +17,7 @@ import type { Starts } from "./starts.ts";
 
 export interface OwnershipsOptions {
   readonly group: GroupSettings;
-  readonly iteration: BatchIteration;
+  readonly iteration: Iteration;
   readonly starts: Starts;
   readonly commits: Commits;
   readonly activeWork: ActiveWork;

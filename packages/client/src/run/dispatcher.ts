@@ -43,7 +43,8 @@ export class Dispatcher<Task> {
       }
       const task = hasSlot ? take() : null;
       if (task === null) {
-        await changes.next();
+        // `take` may have ended the work, or have used up the slice without finding a task.
+        if (!isOver()) await (hasSlot && slice.isUsedUp ? slice.ended : changes.next());
         continue;
       }
       this.#running += 1;

@@ -51,7 +51,7 @@ export class KeyQueues<Task extends KeyedTask> {
   }
 
   isHeld(key: string | null): boolean {
-    return this.#heldKeys.has(key);
+    return this.#heldKeys.size > 0 && this.#heldKeys.has(key);
   }
 
   /**

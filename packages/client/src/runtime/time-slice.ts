@@ -15,6 +15,8 @@ export class TimeSlice {
   /** Resolves when the event loop has run, and another slice may begin. */
   ended: Promise<void> = Promise.resolve();
   readonly #runtime: Pick<Runtime, "clock" | "timers">;
+  /** Whether `hasTime` has returned false in this slice. */
+  isUsedUp = false;
   #endMs: Millis | null = null;
 
   constructor(runtime: Pick<Runtime, "clock" | "timers">) {
@@ -22,11 +24,10 @@ export class TimeSlice {
   }
 
   /** Returns true if more work may start. The first call in a tick begins the slice. */
-  hasTime(): boolean {
-    const nowMs = this.#runtime.clock.monotonicMs();
-    if (this.#endMs !== null) return nowMs < this.#endMs;
-    this.#begin(nowMs);
-    return true;
+  hasTime(nowMs = this.#runtime.clock.monotonicMs()): boolean {
+    if (this.#endMs === null) this.#begin(nowMs);
+    else if (nowMs >= this.#endMs) this.isUsedUp = true;
+    return !this.isUsedUp;
   }
 
   #begin(nowMs: Millis): void {
@@ -34,6 +35,7 @@ export class TimeSlice {
     const { promise, resolve } = Promise.withResolvers<void>();
     const end = (): void => {
       this.#endMs = null;
+      this.isUsedUp = false;
       resolve();
     };
     timers.soon(() => {

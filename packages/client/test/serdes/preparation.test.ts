@@ -200,6 +200,19 @@ describe("a consumer", () => {
     expect((await both).map(({ value }) => value.value)).toEqual(["a", "b"]);
   });
 
+  test("delivers other partitions while one waits for a schema", async () => {
+    cluster.createTopic("plain", 1);
+    await store(["1:a"]);
+    control.failure = outage;
+    const records = client.consumer({ from: "earliest" }).subscribe([topic, "plain"]);
+    const next = records.next();
+    await stepsStarted(1);
+    await client.producer().send("plain", { value: "b" });
+    expect((await next).value.topic).toBe("plain");
+    control.failure = null;
+    expect((await records.next()).value.value).toBe("a");
+  });
+
   test("ends with an error that is not the record's fault", async () => {
     await store(["1:a"]);
     control.failure = new SordiniError("TOPIC_AUTHORIZATION_FAILED", "Denied");

@@ -11,9 +11,9 @@ export default {
   breaks: ["I24"],
   edits: [
     {
-      file: "packages/client/src/consumer/batch-iteration.ts",
-      fragment: "if (this.#chunks.discard(partition))",
-      replacement: "if (partition.isFinished && this.#chunks.discard(partition))",
+      file: "packages/client/src/consumer/iteration.ts",
+      fragment: "this.buffer.discard(partition)",
+      replacement: "partition.isFinished && this.buffer.discard(partition)",
     },
   ],
 } satisfies Mutant;

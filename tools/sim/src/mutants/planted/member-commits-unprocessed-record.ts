@@ -9,8 +9,8 @@ export default {
   edits: [
     {
       file: "packages/client/src/group/group-loop.ts",
-      fragment: "activeWork.begin(work);",
-      replacement: "activeWork.begin(work); ownership.finish(work);",
+      fragment: "activeWork.begin(work, nowMs);",
+      replacement: "activeWork.begin(work, nowMs); ownership.finish(work);",
     },
   ],
 } satisfies Mutant;
