@@ -23,7 +23,7 @@ export const nativeBytesPerTickMax = 64 << 20;
 export const inlineCostPerTickMax = 256 << 10;
 /** Brokers hand a batch that decompresses to more than this to a thread. */
 export const inlineInspectedBytesMax = 256 << 10;
-/** Clients hand a gzip or zstd batch with more bytes than this to the thread pool. */
+/** Clients decompress a gzip or zstd batch with more bytes than this in the thread pool. */
 export const inlineDecompressedBytesMax = 64 << 10;
 /**
  * The largest batch that is recompressed (`compression.type`) on the event loop. Compressing this

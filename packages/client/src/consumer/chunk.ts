@@ -16,7 +16,8 @@ import { checkMessageFormat, type FetchedPartition } from "../cluster/fetch-resp
 import type { AssignedPartition, BufferedChunk } from "./assigned-partition.ts";
 import type { FetchLoop } from "./fetch-loop.ts";
 import type { ProgressReporter } from "./progress-reporter.ts";
-import { toCorruptError, FetchedBatch } from "./record.ts";
+import { toCorruptError } from "./corrupt-batch.ts";
+import { FetchedBatch } from "./record.ts";
 
 export interface ChunkOptions {
   readonly partition: AssignedPartition;

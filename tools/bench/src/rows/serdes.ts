@@ -75,7 +75,7 @@ const formats: readonly Format[] = [
     name: "protobuf",
     title: "Protobuf",
     peer: "protobufjs",
-    targets: { large: [3, 3] },
+    targets: { small: [1.5, 1.5], large: [1, 1] },
     ours: (messageName, load) =>
       (load("@sordini/client/protobuf") as typeof Protobuf).protobuf(proto, { messageName }),
     async theirs(size) {
@@ -90,7 +90,7 @@ const formats: readonly Format[] = [
     name: "json-id",
     title: "JSON with a 64-bit id",
     peer: "plain JSON",
-    targets: { small: [1.5, 1.5], large: [1, 1] },
+    targets: { small: [3.5, 3.5], large: [3.5, 3.5] },
     edit: (value) => ({ ...value, id: 2n ** 60n + 1n }),
     ours: (_, load) => (load("@sordini/client") as typeof Sdk).json(),
     // Plain JSON rounds the id.
