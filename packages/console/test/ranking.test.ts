@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { firstOf, rank, type Subject } from "../src/ui/pages/overview/ranking.ts";
+import { firstOf, hasStopped, rank, type Subject } from "../src/ui/pages/overview/ranking.ts";
 
 const hourMs = 3_600_000;
 
@@ -51,6 +51,12 @@ test("live problems come first, then stopped groups, the latest first, then heal
     "busy",
     "caught up",
   ]);
+});
+
+test("a group that crashed before it committed in one partition counts as stopped", () => {
+  const stopped = (ageMs: number) =>
+    hasStopped(group("g", { ...stoppedFor(ageMs), lag: 0 }, "uncommitted") as never);
+  expect([1_000, hourMs, 20 * hourMs].map(stopped)).toEqual([false, true, false]);
 });
 
 test("an unknown lag is never ranked as zero", () => {

@@ -38,7 +38,8 @@ const columns: readonly Column<GroupSummary>[] = [
 
 /** Names the most urgent problem in one word, so that awk can split the row. */
 function problemOf({ problems, isChecked }: GroupSummary): string | null {
-  const problem = problems.find(needsAttention);
+  const problem =
+    problems.find(needsAttention) ?? problems.find(({ kind }) => kind === "noConsumer");
   if (problem === undefined) return isChecked ? null : "unknown";
   return problemLabel(problem).toLowerCase().replaceAll(" ", "-");
 }

@@ -237,7 +237,7 @@ function CancelDialog(
       action={isAll ? "Cancel the moves" : "Cancel the move"}
       endpoint="moves.cancel"
       target={props.target}
-      input={partitions.length > 0 ? { partitions } : "These moves have ended."}
+      input={running.length > 0 ? { partitions } : "These moves have ended."}
       command={cli("partition cancel", operands, { all: isAll })}
       warning="A partition returns to its original replicas, and the new copies are deleted."
       success={({ cancelledCount }) => `Cancelled ${formatCount(cancelledCount, "move")}.`}

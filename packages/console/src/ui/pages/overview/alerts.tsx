@@ -6,7 +6,7 @@ import { link } from "../../routing/links.ts";
 import { formatCount, formatDuration, formatNumber, groupName } from "../../text/format.ts";
 import { formatTimeLag } from "../groups/lag.tsx";
 import { Cause, ProblemBadge } from "../groups/problems.tsx";
-import type { Ranked } from "./ranking.ts";
+import { hasStopped, type Ranked } from "./ranking.ts";
 
 const alertsMax = 10;
 const uncheckedMax = 5;
@@ -59,9 +59,7 @@ export function Alerts({ ranking }: { ranking: readonly Ranked[] }) {
 export function StoppedGroups({ ranking }: { ranking: readonly Ranked[] }) {
   const groups = ranking
     .filter((each) => each.kind === "Group")
-    .filter(
-      ({ isAlert, problems }) => !isAlert && problems.some(({ kind }) => kind === "noConsumer"),
-    );
+    .filter((each) => !each.isAlert && hasStopped(each));
   if (groups.length === 0) return null;
   const more = groups.length > alertsMax && (
     <a href={link("groups")}>{formatCount(groups.length - alertsMax, "more group")}</a>
@@ -87,6 +85,7 @@ function describeLag({ lag, lagMs, problems }: Ranked<"Group">): string {
   const atLeast = isLagPartial(problems) ? "at least " : "";
   const facts = [
     lag && `a total lag of ${atLeast}${formatCount(lag, "record")}`,
+    !lag && problems.some(({ kind }) => kind === "uncommitted") && "records without a commit",
     lagMs && `a time lag of ${formatTimeLag(lagMs)}`,
   ].filter(Boolean);
   return facts.length === 0 ? "" : `has ${facts.join(" and ")}.`;

@@ -6,6 +6,7 @@ import {
   isCaughtUp,
   isLagPartial,
   needsAttention,
+  stalledFromMs,
 } from "@sordini/model/group-progress";
 import { findQueueObstacle } from "@sordini/model/stuck";
 import type { Output } from "../../client/calls.ts";
@@ -87,6 +88,13 @@ function rankOf(subject: Subject): Rank {
   return { level: "stopped", isAlert: true, sizes: [-(oldestAgeMs ?? 0), unfinished] };
 }
 
+/** Whether records wait for a group that has stopped lately, even without a commit for them. */
+export function hasStopped({ members, commitAgeMs, problems }: GroupSummary): boolean {
+  const ageMs = commitAgeMs ?? 0;
+  const isLately = members === 0 && ageMs >= stalledFromMs && ageMs < idleFromMs;
+  return problems.some(({ kind }) => kind === "noConsumer" || (kind === "uncommitted" && isLately));
+}
+
 function rankGroup(group: GroupSummary): Rank {
   const { members, lag, lagMs, commitAgeMs, problems, isChecked } = group;
   const problem = problems.find(needsAttention);
@@ -99,7 +107,7 @@ function rankGroup(group: GroupSummary): Rank {
   const isIdle = members === 0 && (commitAgeMs ?? 0) >= idleFromMs;
   if (lag === null && !isChecked && !isAlert && !isIdle)
     return { level: "unknown", isAlert, sizes };
-  if (members === 0 || (!isAlert && problems.some(({ kind }) => kind === "noConsumer"))) {
+  if (members === 0 || (!isAlert && hasStopped(group))) {
     // The group that stopped last is the likeliest to be missed.
     return { level: isIdle ? "idle" : "stopped", isAlert, sizes: [-(commitAgeMs ?? 0), lag] };
   }
