@@ -6,6 +6,8 @@ export interface BatchMemoryOptions {
   readonly timers: Timers;
   /** The limit for whole batches, and also the limit for the heads of batches. */
   readonly bytesMax: number;
+  /** Like a retry, the batch of a paused partition frees no memory. */
+  readonly hasPausedBatch: () => boolean;
   readonly onMeasured: () => void;
 }
 
@@ -44,13 +46,13 @@ export class BatchMemory {
 
   /** Measures the application's speed for as long as the memory is full. */
   measureIfFull(): void {
-    const { timers, bytesMax, onMeasured } = this.#options;
+    const { timers, bytesMax, hasPausedBatch, onMeasured } = this.#options;
     if (!this.isFull || this.#timer !== null) return;
     this.readBytes = 0;
     this.#timer = timers.after(bufferStallMs, () => {
       this.#timer = null;
       const isQuick = this.readBytes >= bytesMax * slowHandlersFraction && this.retries === 0;
-      this.#isSlow = this.isFull && !isQuick;
+      this.#isSlow = this.isFull && (!isQuick || hasPausedBatch());
       this.measureIfFull();
       onMeasured();
     });

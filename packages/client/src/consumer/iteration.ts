@@ -112,6 +112,8 @@ export class Iteration {
       preparer: new BatchPreparer({ ...context, runtime: this.#runtime, offsets, waits }),
       progress: this.#progress,
       partitionCount: () => this.#partitions.size,
+      hasPausedBatch: () =>
+        this.#partitions.values().some((each) => each.pauses.size > 0 && each.retainedBytes > 0),
       onSkipped: this.#onSkipped,
       // Stop fetching a finished partition, so that deleting its topic cannot fail the iteration.
       onFinished: (partition) => this.#fetcher?.unassign(partition),

@@ -12,7 +12,7 @@ import { RoundRobin } from "./round-robin.ts";
 export interface BufferReader {
   /** Whether the application gets the stored batches, which must then not be split. */
   readonly needsWholeBatches?: boolean;
-  /** Whether records are kept for long. A batch is then copied out of its fetch response. */
+  /** Whether records are kept for long. A batch is then copied, and decoded on access. */
   readonly keepsRecords?: boolean;
   /** Whether a paused partition keeps its open batch, so that resuming needs no fetch. */
   readonly keepsPausedBatch?: boolean;
@@ -27,6 +27,7 @@ export interface RecordBufferOptions {
   readonly preparer: BatchPreparer;
   readonly progress: ProgressReporter | null;
   readonly partitionCount: () => number;
+  readonly hasPausedBatch: () => boolean;
   /** Called when a partition's position has passed offsets that have no record to deliver. */
   readonly onSkipped: (partition: AssignedPartition, isMarker: boolean) => void;
   /** Called when a partition needs no more chunks. */
@@ -185,7 +186,8 @@ export class RecordBuffer {
     const { memory, reader } = this;
     const isHead = memory.isFull && !reader.needsWholeBatches && partition.chunks.first === chunk;
     const bytesMax = isHead ? this.portionBytes : Infinity;
-    const fetched = isHead || reader.keepsRecords ? whole.head(bytesMax) : whole;
+    let fetched = isHead || reader.keepsRecords ? whole.head(bytesMax) : whole;
+    if (reader.keepsRecords) fetched = fetched.deferred();
     if (fetched.nextOffset < whole.nextOffset) chunk.rewindTo(fetched.nextOffset);
     const account = isHead ? memory.heads : memory.whole;
     const batch = new OpenBatch(partition, fetched, { account, fetchedAtMs });

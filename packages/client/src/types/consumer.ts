@@ -168,7 +168,7 @@ export interface ConsumerOptions extends GroupOptions {
   readonly outOfRange?: OutOfRangePolicy | ((missing: PartitionPosition) => OutOfRangePolicy);
   /**
    * The maximum bytes of fetched but unread batches. `run` holds up to twice as much again after
-   * decompression. Default: 16 MiB.
+   * decompression, besides the decoded values of unfinished records. Default: 16 MiB.
    */
   readonly fetchBytes?: number;
   /**
