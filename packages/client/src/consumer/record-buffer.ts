@@ -14,6 +14,8 @@ export interface BufferReader {
   readonly needsWholeBatches?: boolean;
   /** Whether records are kept for long. A batch is then copied, and decoded on access. */
   readonly keepsRecords?: boolean;
+  /** Whether records wait behind their keys. They are then decoded on access too. */
+  readonly queuesRecords?: boolean;
   /** Whether a paused partition keeps its open batch, so that resuming needs no fetch. */
   readonly keepsPausedBatch?: boolean;
   /** Called when records have arrived, even if the reader is too busy to call `next`. */
@@ -187,7 +189,7 @@ export class RecordBuffer {
     const isHead = memory.isFull && !reader.needsWholeBatches && partition.chunks.first === chunk;
     const bytesMax = isHead ? this.portionBytes : Infinity;
     let fetched = isHead || reader.keepsRecords ? whole.head(bytesMax) : whole;
-    if (reader.keepsRecords) fetched = fetched.deferred();
+    if (reader.keepsRecords || reader.queuesRecords) fetched = fetched.deferred();
     if (fetched.nextOffset < whole.nextOffset) chunk.rewindTo(fetched.nextOffset);
     const account = isHead ? memory.heads : memory.whole;
     const batch = new OpenBatch(partition, fetched, { account, fetchedAtMs });

@@ -3,12 +3,8 @@ import { iterateBatches, RecordView } from "@sordini/records";
 import { listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { BatchDecoders, needsDecoders } from "../consumer/batch-decoders.ts";
 import { decompressBatch } from "../consumer/decompress-batch.ts";
-import {
-  FetchedRecord,
-  recordReaderOf,
-  type RecordSource,
-  toCorruptError,
-} from "../consumer/record.ts";
+import { FetchedRecord, recordReaderOf, type RecordSource } from "../consumer/record.ts";
+import { toCorruptError } from "../consumer/corrupt-batch.ts";
 import { type CopyChecker, type MarkedCopy, markedCopyOf } from "../consumer/redriven-copies.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { Wait, WaitReporter } from "../retries/wait-reporter.ts";
