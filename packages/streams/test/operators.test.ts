@@ -465,15 +465,16 @@ describe("the store of an operator", () => {
   test("of a join costs the same for each record of a hot key", () => {
     const { operator, store } = isolate(leftJoin);
     const costs = Array.from({ length: 1_000 }, (_, timeMs) => {
-      store.accessedLength = 0;
+      store.accessedLength = { pages: 0, rest: 0 };
       operator.process(
         { key: "hot", keyBytes: null, value: "v", meta: { headers: noHeaders, timeMs } },
         0,
       );
       return store.accessedLength;
     });
-    // A record also reads a page of its range of expiry, and writes it.
-    expect(Math.max(...costs)).toBeLessThan(100 + 2 * pageLengthMax);
+    expect(Math.max(...costs.map(({ rest }) => rest))).toBeLessThan(100);
+    // A record reads a page of its range of expiry and writes it, and may begin the next one.
+    expect(Math.max(...costs.map(({ pages }) => pages))).toBeLessThan(2 * pageLengthMax + 20);
   });
 });
 
@@ -481,16 +482,16 @@ describe("the store of an operator", () => {
 class MeasuredStore implements Store {
   readonly checkWrite = null;
   readonly entries = new Map<string, string>();
-  accessedLength = 0;
+  accessedLength = { pages: 0, rest: 0 };
   timeMs = -1;
 
   get(key: string): string | undefined {
-    this.accessedLength += this.entries.get(key)?.length ?? 1;
+    this.#count(key, this.entries.get(key)?.length ?? 1);
     return this.entries.get(key);
   }
 
   put(key: string, value: string): void {
-    this.accessedLength += value.length;
+    this.#count(key, value.length);
     this.entries.set(key, value);
   }
 
@@ -502,6 +503,11 @@ class MeasuredStore implements Store {
 
   advanceTime(timeMs: number): void {
     this.timeMs = Math.max(this.timeMs, timeMs);
+  }
+
+  #count(key: string, length: number): void {
+    const isPage = key.startsWith(scheduledKeys.from) && /^E\d*$/.test(parseScheduledKey(key).id);
+    this.accessedLength[isPage ? "pages" : "rest"] += length;
   }
 }
 

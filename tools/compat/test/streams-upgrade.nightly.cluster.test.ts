@@ -151,6 +151,90 @@ test.each(["join", "leftJoin"] as const)(
   },
 );
 
+/** The deployment upgrades the package, and adds a store and a join to a source with history. */
+test.each(["a store", "another join", "no state"] as const)(
+  "a running instance of rc.5 with %s loses nothing of an added join and store",
+  async (kind) => {
+    const name = `adding-${kind.replace(" ", "-")}`;
+    const topics = ["in", "copy", "pairs", "counts"].map((suffix) => `${name}-${suffix}`);
+    const admin = current.client.admin();
+    await admin.createTopics(topics.map((topic) => ({ name: topic, partitions })));
+    const start = (version: Version) => {
+      const { string } = version.sdk;
+      const topicOf = (suffix: string) => ({
+        name: `${name}-${suffix}`,
+        key: string,
+        value: string,
+      });
+      const app = version.streams.topology(name, ({ stream }) => {
+        const all = stream(topicOf("in"));
+        const selfJoin = (store: string) =>
+          all.join(all, (value) => value, { name: store, withinMs: 3_600_000, graceMs: 0 });
+        all.to(topicOf("copy"));
+        if (kind === "a store") all.count("first");
+        if (kind === "another join") selfJoin("first");
+        if (version === old) return;
+        all.count("added").changes().map(String).to(topicOf("counts"));
+        selfJoin("pairs").to(topicOf("pairs"));
+      });
+      return app.start(version.client, { stateDir: stateDirectory() });
+    };
+    const keys: string[] = [];
+    const sendRound = async () => {
+      const added = Array.from({ length: recordsPerRound }, (_, i) => String(keys.length + i));
+      keys.push(...added);
+      await using producer = current.client.producer();
+      const topic = { name: `${name}-in`, key: sdk.string, value: sdk.string };
+      await producer.sendMany(
+        topic,
+        added.map((key) => ({ key, value: key })),
+      );
+    };
+    const untilAllIn = (suffix: string) =>
+      until(async () => (await valuesIn(`${name}-${suffix}`)).length >= keys.length);
+
+    await sendRound();
+    await using remaining = await start(old);
+    const failure = remaining.stopped.then(
+      () => null,
+      (error: streams.StreamsError) => error.code,
+    );
+    await untilAllIn("copy");
+    {
+      await using upgraded = await start(current);
+      await until(() => runningTasks(upgraded) === partitions / 2);
+      await until(async () => (await valuesIn(`${name}-pairs`)).length > 0);
+    }
+    // Without new records, rc.5 checks no keys, so only the positions can stop it.
+    if (kind === "no state") {
+      await sendRound();
+      await untilAllIn("copy");
+      await remaining[Symbol.asyncDispose]();
+    }
+    expect(await failure).toBe(kind === "no state" ? null : "TOPOLOGY_CHANGED");
+    await sendRound();
+
+    await using _upgraded = await start(current);
+    for (const suffix of ["copy", "pairs", "counts"]) await untilAllIn(suffix);
+    expect((await valuesIn(`${name}-copy`)).map(Number).sort((a, b) => a - b)).toEqual(
+      keys.map(Number),
+    );
+    expect((await valuesIn(`${name}-pairs`)).map(Number).sort((a, b) => a - b)).toEqual(
+      keys.map(Number),
+    );
+    expect(await valuesIn(`${name}-counts`)).toEqual(keys.map(() => "1"));
+  },
+);
+
+test("rc.5 creates no internal topic under the name of an app in format 3", async () => {
+  const [running, added] = [await createApp("a-b", "count"), await createApp("a-c", "count")];
+  await runRound(running, old);
+  await runRound(await createApp("a", "join"), current);
+  await runRound(running, old);
+  await expect(added.start(old)).rejects.toThrow('wrote the metadata of app "a"');
+  await runRound(added, current);
+});
+
 test("an app without a join of two streams can go back to rc.5", async () => {
   const app = await createApp("counting", "count");
   for (const version of [old, current]) await runRound(app, version);

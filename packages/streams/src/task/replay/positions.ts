@@ -4,7 +4,7 @@
 //
 // The app began at offset 0. The parts a1 and b2, which has generation 3, are at the committed
 // offset. The part c3 has stopped at offset 50. The positions that were recorded last come last.
-// Further fields after a generation are the marks of `closings.ts`.
+// Further fields after a generation are the marks of `closings.ts`. For ids like _a1, see `fence`.
 
 import type { Part, PartLives, Position, TaskProgress } from "../../contracts/parts.ts";
 import { fieldsOfTime, type SourceTime, timeOfCommit } from "../../contracts/time.ts";
@@ -12,8 +12,8 @@ import { partsOf } from "./parts.ts";
 
 /** Beyond this length, the oldest positions are forgotten, and their stores need a rebuild. */
 const textLengthMax = 2_500;
-/** Separates the positions from the result of `encodeFence`. */
-const fenceSeparator = "|format=3|";
+/** Begins the id under which a fenced part has its position. No part's own id begins with it. */
+const fencedPrefix = "_";
 
 interface Entry {
   readonly generation: number;
@@ -27,8 +27,8 @@ interface SourceEntries {
   readonly firstOffset: number;
   /** By the part's id. */
   readonly entries: Map<string, Entry>;
-  /** The ids of the stores that need format 3, including retired ones. */
-  readonly fenced: Set<string>;
+  /** Whether the source's task has, or once had, a store that needs format 3. */
+  readonly isFenced: boolean;
 }
 
 /** The positions of all parts that a task has or once had, in each of its sources. */
@@ -42,13 +42,10 @@ export class Positions {
     this.parts = partsOf(subtopology);
     this.offsets = offsets;
     this.times = new Map([...times].filter(([, time]) => hasWatermarks(time)));
+    const isFenced = subtopology.stores.some(({ needsFormat3 }) => needsFormat3);
     for (const { topicName } of subtopology.sources) {
       this.#addSource(topicName, parts?.get(topicName), lives);
-    }
-    const stores = subtopology.stores.filter(({ needsFormat3 }) => needsFormat3);
-    for (const { id, topic, sources } of this.parts) {
-      if (!stores.some(({ changelogTopic }) => changelogTopic === topic)) continue;
-      for (const source of sources) this.#source(source).fenced.add(id);
+      if (isFenced) this.#sources.set(topicName, { ...this.#source(topicName), isFenced });
     }
   }
 
@@ -91,7 +88,12 @@ export class Positions {
 
   /** Returns the text to commit with each source's offset. */
   encode(): Map<string, string> {
-    return new Map(Array.from(this.#sources, ([topic, source]) => [topic, encodeEntries(source)]));
+    return new Map(
+      Array.from(this.#sources, ([topic, { firstOffset, entries, isFenced }]) => [
+        topic,
+        encodeEntries(firstOffset, isFenced ? fence(entries, this.parts) : entries),
+      ]),
+    );
   }
 
   #source(topic: string): SourceEntries {
@@ -100,9 +102,9 @@ export class Positions {
 
   #addSource(topic: string, text: string | undefined, lives: PartLives): void {
     const committed = this.committed(topic);
-    const { firstOffset, entries, fenced } = decodeEntries(text ?? String(committed.offset));
+    const { firstOffset, entries, isFenced } = decodeEntries(text ?? String(committed.offset));
     const offset = Math.min(firstOffset, committed.offset);
-    this.#sources.set(topic, { firstOffset: offset, entries, fenced });
+    this.#sources.set(topic, { firstOffset: offset, entries, isFenced });
     // Every part stops here, and those of this topology then continue.
     for (const [id, entry] of [...entries].filter(([, { position }]) => position === null)) {
       entries.delete(id);
@@ -178,9 +180,7 @@ function hasWatermarks({ watermarks }: SourceTime): boolean {
   return Object.keys(watermarks).length > 0;
 }
 
-function encodeEntries(source: SourceEntries): string {
-  const { firstOffset, entries } = source;
-  const fence = encodeFence(source);
+function encodeEntries(firstOffset: number, entries: ReadonlyMap<string, Entry>): string {
   for (let forgotten = 0; ; forgotten++) {
     const groups = Map.groupBy(entries, ([, { position }], index) =>
       position === null ? "" : encodePosition(index < forgotten ? { offset: -1 } : position),
@@ -191,26 +191,38 @@ function encodeEntries(source: SourceEntries): string {
       );
       return ids.join(" ") + position;
     });
-    const text = [firstOffset, ...texts].join("|") + fence;
+    const text = [firstOffset, ...texts].join("|");
     if (text.length <= textLengthMax || forgotten >= entries.size) return text;
   }
 }
 
 /**
- * A running instance that knows only format 2 does not read the app's metadata again, but it reads
- * the positions whenever it takes over a task, and the last one of each part counts. These say that
- * the positions of the fenced stores are forgotten, so it stops. They also say that no other part
- * is behind, because it would first replay for that part, and commit what it had read here.
+ * A running instance that knows only format 2 need not read the app's metadata again, but it reads
+ * the positions whenever it takes over a task. So each part's own id says that its position is
+ * forgotten, which stops an instance that has any of these stores or keyBys. The true position is
+ * under another id, which an instance that goes on keeps like that of any retired part. The sinks
+ * and clocks of `parts` stay as they are, because a forgotten one would stop nothing.
  */
-function encodeFence({ entries, fenced }: SourceEntries): string {
-  if (fenced.size === 0) return "";
-  const behind: string[] = [];
-  const forgotten: string[] = [];
-  for (const [id, { generation, position }] of entries) {
-    if (fenced.has(id)) forgotten.push(`${id}.${generation}`);
-    else if (position !== null) behind.push(`${id}.${generation}`);
+function fence(entries: ReadonlyMap<string, Entry>, parts: readonly Part[]): Map<string, Entry> {
+  const exempt = parts.filter(({ kind }) => kind === "sink" || kind === "clock");
+  const isFenced = (id: string) => !exempt.some((part) => part.id === id);
+  const fenced = new Map<string, Entry>();
+  for (const [id, { generation }] of entries) {
+    if (isFenced(id)) fenced.set(id, { generation, position: { offset: -1 }, marks: [] });
   }
-  return `${fenceSeparator}${behind.join(" ")}|${forgotten.join(" ")};offset=-1`;
+  for (const [id, entry] of entries) fenced.set(isFenced(id) ? fencedPrefix + id : id, entry);
+  return fenced;
+}
+
+/** Undoes `fence`. If an instance has run a part under its own id since, that position counts. */
+function unfence(stored: ReadonlyMap<string, Entry>): Map<string, Entry> {
+  const entries = new Map<string, Entry>();
+  for (const [storedId, entry] of stored) {
+    const id = storedId.replace(fencedPrefix, "");
+    const isFenced = stored.get(id)?.position?.offset === -1 && stored.has(fencedPrefix + id);
+    if (storedId === (isFenced ? fencedPrefix + id : id)) entries.set(id, entry);
+  }
+  return entries;
 }
 
 function encodePosition({ offset, time, isFilling, hasBegun, isReplaying }: Position): string {
@@ -222,9 +234,7 @@ function encodePosition({ offset, time, isFilling, hasBegun, isReplaying }: Posi
 }
 
 function decodeEntries(text: string): SourceEntries {
-  const [positions = "", fence = ""] = text.split(fenceSeparator);
-  const fenced = new Set(fence.split("|")[1]?.match(/\w+(?=\.)/g));
-  const [firstOffset, ...groups] = positions.split("|");
+  const [firstOffset, ...groups] = text.split("|");
   const entries = new Map<string, Entry>();
   for (const group of groups) {
     const [ids = "", ...pairs] = group.split(";");
@@ -235,7 +245,8 @@ function decodeEntries(text: string): SourceEntries {
       entries.set(id, { generation: Number(generation), position, marks });
     }
   }
-  return { firstOffset: Number(firstOffset), entries, fenced };
+  const isFenced = entries.keys().some((id) => id.startsWith(fencedPrefix));
+  return { firstOffset: Number(firstOffset), entries: unfence(entries), isFenced };
 }
 
 function decodePosition(pairs: readonly string[]): Position {
