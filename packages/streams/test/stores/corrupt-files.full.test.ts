@@ -39,6 +39,9 @@ async function createFiles(ending: "stop" | "crash"): Promise<Map<string, Buffer
   const path = await temporaryDirectory();
   const copy = await openCopy(path);
   for (let n = 1; n <= batchCount; n++) await copy.write(batchOf(n), stampAt(n));
+  // If LevelDB is closed while it converts a log, it leaves a table that the store does not need.
+  const logs = async () => (await readdir(path)).filter((name) => name.endsWith(".log"));
+  await expect.poll(logs, { timeout: 10_000 }).toHaveLength(1);
   await copy.close();
   const files = new Map<string, Buffer>();
   for (const name of await readdir(path)) {
