@@ -106,7 +106,6 @@ function messageReader(
     if (++reader.depth > valueDepthMax) throw tooDeep(type);
     const { create, readField } = (functions ??= functionsOf(type));
     const message = typeof earlier === "object" ? (earlier as Draft) : create();
-    let unknown = message === earlier ? message.$unknown : undefined;
     let closed: number | undefined;
     while (reader.pos < end) {
       const number = reader.fieldNumber();
@@ -114,10 +113,10 @@ function messageReader(
         closed = number;
         break;
       }
-      if (!readField(reader, message, number)) (unknown ??= []).push(reader.unknownField(number));
+      if (readField(reader, message, number)) continue;
+      (message.$unknown ??= []).push(reader.unknownField(number));
     }
     if (closed !== group) throw new Error("invalid end group tag");
-    if (unknown !== undefined) message.$unknown = unknown;
     reader.depth--;
     return message;
   };

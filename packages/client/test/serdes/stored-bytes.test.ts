@@ -11,7 +11,7 @@ import { type Format, outcomesOf } from "./generated/outcomes.ts";
 // compare the lines of `outcomesOf` with and without your change.
 test.each<[Format, number, string]>([
   ["avro", 400, "49f2331d32a796ed"],
-  ["protobuf", 80, "c1b4dc2a84e1c157"],
+  ["protobuf", 80, "44aa9007da58d4d5"],
   ["json", 60, "0abb2a04ad8de8cd"],
   ["zod", 100, "c44352bdb8e36326"],
   ["valibot", 100, "238fc4a85dbb9c18"],
