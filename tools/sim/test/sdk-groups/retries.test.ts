@@ -1,4 +1,4 @@
-import type { Consumer } from "@sordini/client";
+import { type Consumer, json } from "@sordini/client";
 import { expect, test } from "vitest";
 import { type Order, orders, withCluster } from "./fixture.ts";
 
@@ -33,6 +33,27 @@ test.each(Object.entries(runs))("%s, a retry holds up only its own partition", (
     expect(runningMax).toBe(1);
     expect(new Set(failedOffsets)).toEqual(new Set([0]));
     expect(await fixture.committed()).toEqual([0, 20]);
+  })(),
+);
+
+test.each(["run", "runBatches"])("a retry in %s gets the value as it was stored", (method) =>
+  withCluster(1, async (fixture) => {
+    const prices = { ...orders, value: json<{ price: number }>() };
+    await using producer = fixture.sdk.producer();
+    await producer.sendMany(prices, [{ value: { price: 1 } }, { value: { price: 2 } }]);
+    const { consumer } = fixture.service();
+    const cents: number[] = [];
+    const handle = ({ value, offset }: { value: { price: number }; offset: number }) => {
+      value.price *= 100;
+      if (offset === 1 && cents.push(value.price) < 3) throw new Error("the database is down");
+    };
+    const ran =
+      method === "run"
+        ? consumer.run(prices, handle, { retry })
+        : consumer.runBatches(prices, ({ records }) => records.forEach(handle), { retry });
+    await fixture.until(() => cents.length === 3);
+    await Promise.all([consumer.close(), ran]);
+    expect(cents).toEqual([200, 200, 200]);
   })(),
 );
 
