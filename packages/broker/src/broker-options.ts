@@ -13,6 +13,7 @@ import type {
 import type { EventLog } from "@sordini/model";
 import type { ConfigReport } from "@sordini/model/health";
 import type { applyEntries, BrokerEndpoint } from "@sordini/metadata";
+import type { CompareImages } from "./coordinator/state-machine.ts";
 import type { RecordInspector } from "@sordini/storage";
 import type { MatchTopics } from "./groups/resolved-patterns.ts";
 import type { MetadataView } from "./api.ts";
@@ -81,6 +82,11 @@ export interface BrokerOptions extends PipelineOptions {
    * share an image. Only the simulator sets it.
    */
   readonly applyEntries?: typeof applyEntries | undefined;
+  /**
+   * Makes each coordinator also replay the batches that it has planned, and receives both images.
+   * The simulator checks that they are equal.
+   */
+  readonly compareImages?: CompareImages | undefined;
   readonly log: LogSink;
   /** The event log of this node, which a controller in the same process shares. */
   readonly events: EventLog;

@@ -250,6 +250,37 @@ test("a key is rebuilt again if its append in doubt commits after all", async ()
   expect(watcher).toEqual(unavailable);
 });
 
+test("a coordinator does not read the batches that it has planned", async () => {
+  const fixture = new Fixture();
+  const leader = fixture.lead();
+  const read = vi.spyOn(leader, "read");
+  const results = [fixture.add("a", 1), fixture.add("a", 2)];
+  leader.highWatermark = 1;
+  leader.observer?.onCommitted();
+  await fixture.time.advance(10);
+  expect(results).toEqual([{ reply: 1 }, {}]);
+  expect(await fixture.committedImage()).toMatchObject({ history: ["0: a+1"] });
+  leader.commit();
+  expect(await fixture.committedImage()).toMatchObject({ history: ["0: a+1", "1: a+2"] });
+  expect(read).not.toHaveBeenCalled();
+});
+
+test.each([1, 2])("a plan that lacks an append in doubt does not hide it (%i)", async (step) => {
+  const fixture = new Fixture();
+  const leader = fixture.lead();
+  fixture.add("a", 1);
+  leader.observer?.onAppendsStopped?.();
+  await fixture.time.advance(10);
+  const later = fixture.add("b", 2);
+  while (leader.highWatermark < leader.logEnd) {
+    leader.highWatermark += step;
+    leader.observer?.onCommitted();
+    await fixture.time.advance(10);
+  }
+  expect(later).toEqual({ reply: 2 });
+  expect(await fixture.committedImage()).toMatchObject({ history: ["0: a+1", "1: b+2"] });
+});
+
 test("an oversized batch fails with the coordinator's own error and changes nothing", async () => {
   const fixture = new Fixture();
   const leader = fixture.lead();

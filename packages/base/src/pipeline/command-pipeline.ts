@@ -2,7 +2,7 @@ import { assert } from "../assert.ts";
 import { type Failure, isFailure } from "../errors.ts";
 import type { Timers } from "../ports.ts";
 import type { Steps } from "../steps.ts";
-import type { AppendOutcome, InDoubt, Refused, ReplicatedLog } from "./replicated-log.ts";
+import type { AppendOutcome, Effect, InDoubt, Refused, ReplicatedLog } from "./replicated-log.ts";
 
 /** The pure part of a replicated state machine. */
 export interface Core<State, Command, Change, Reply> {
@@ -107,15 +107,17 @@ export class CommandPipeline<State, Command, Change, Reply> {
   async submit(command: Command): Promise<Outcome<Reply>> {
     while (this.#slowPlan !== null) await this.#slowPlan;
     if (this.#isStopped) return notLeading;
-    const planned = this.#options.core.plan(this.plannedState(), command);
-    if (!("next" in planned)) return this.#execute(command, planned);
+    const before = this.plannedState();
+    const planned = this.#options.core.plan(before, command);
+    if (!("next" in planned)) return this.#execute(command, before, planned);
     const first = planned.next();
-    if (first.done === true) return this.#execute(command, first.value);
-    return this.#planInSlices(command, planned);
+    if (first.done === true) return this.#execute(command, before, first.value);
+    return this.#planInSlices(command, before, planned);
   }
 
   async #planInSlices(
     command: Command,
+    before: State,
     steps: Steps<Decided<State, Change, Reply>>,
   ): Promise<Outcome<Reply>> {
     const { timers } = this.#options;
@@ -130,7 +132,7 @@ export class CommandPipeline<State, Command, Change, Reply> {
         if (this.#failures > failures) return stalePlan;
         const step = steps.next();
         // The append must happen before waiting commands resume, as they are planned on top of it.
-        if (step.done === true) result = this.#execute(command, step.value);
+        if (step.done === true) result = this.#execute(command, before, step.value);
       }
     } finally {
       this.#slowPlan = null;
@@ -141,6 +143,7 @@ export class CommandPipeline<State, Command, Change, Reply> {
 
   async #execute(
     command: Command,
+    before: State,
     decided: Decided<State, Change, Reply>,
   ): Promise<Outcome<Reply>> {
     if (isFailure(decided)) {
@@ -155,8 +158,9 @@ export class CommandPipeline<State, Command, Change, Reply> {
       this.#options.onDiscarded?.(command, "tooLarge");
       return { outcome: "tooLarge", sizeBytes };
     }
+    const effect = { before, after: state };
     this.#planned = { state };
-    const end = await this.#append(command, entry, changes);
+    const end = await this.#append(command, entry, { changes, effect });
     return end.outcome === "committed" ? { outcome: "done", reply } : end;
   }
 
@@ -174,17 +178,22 @@ export class CommandPipeline<State, Command, Change, Reply> {
     return state;
   }
 
-  #append(command: Command, entry: Uint8Array, changes: readonly Change[]): Promise<AppendOutcome> {
+  #append(
+    command: Command,
+    entry: Uint8Array,
+    { changes, effect }: { readonly changes: readonly Change[]; readonly effect: Effect<State> },
+  ): Promise<AppendOutcome> {
     const item = { changes, sizeBytes: entry.length };
     this.#inFlight.add(item);
     this.#bytesInFlight += item.sizeBytes;
     const end = new Promise<AppendOutcome>((resolve) => {
-      this.#options.log.append(entry, (result) => {
+      const done = (result: AppendOutcome): void => {
         this.#settle(item, result);
         if (result.outcome === "committed") this.#options.onCommitted?.(command);
         else this.#options.onDiscarded?.(command, result.outcome);
         resolve(result);
-      });
+      };
+      this.#options.log.append(entry, done, effect);
     });
     // The log may have refused the entry already. Earlier appends are then still the latest ones.
     if (this.#inFlight.has(item)) this.#lastAppend = end;

@@ -12,7 +12,7 @@ export interface ReplicatedLog<State> {
    * `committed()` includes the entry. If an entry fails, so do all entries that were appended after
    * it and before its `done` was called.
    */
-  append(entry: Uint8Array, done: (end: AppendOutcome) => void): void;
+  append(entry: Uint8Array, done: (end: AppendOutcome) => void, effect: Effect<State>): void;
   /**
    * Confirms a reply that appends nothing. The controller's log resolves to null once it is certain
    * that this node was still the leader at the time of the call, and that `committed()` includes
@@ -20,6 +20,12 @@ export interface ReplicatedLog<State> {
    * less (see `CoordinatorLog.confirm`).
    */
   confirm(): Promise<Refused | null>;
+}
+
+/** Replaying an entry on `before` gives `after`, so a log that has `before` need not replay it. */
+export interface Effect<State> {
+  readonly before: State;
+  readonly after: State;
 }
 
 export type AppendOutcome = { readonly outcome: "committed" } | Refused | InDoubt;

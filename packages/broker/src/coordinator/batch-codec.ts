@@ -123,7 +123,7 @@ export class BatchCodec<R> {
   }
 
   /** Decodes consecutive batches. It skips unknown types of control batch. */
-  *decode(bytes: Uint8Array, owners: RecordOwners<R>): Generator<LogBatch<R>> {
+  *decode(bytes: Uint8Array, owners?: RecordOwners<R>): Generator<LogBatch<R>> {
     for (const batch of iterateBatches(bytes)) {
       const { producerId, producerEpoch, isTransactional, isControl } = batch.header;
       if (isControl) {
@@ -139,7 +139,7 @@ export class BatchCodec<R> {
   #decodeRecords(
     bytes: Uint8Array,
     batch: LocatedBatch,
-    owners: RecordOwners<R>,
+    owners: RecordOwners<R> | undefined,
   ): DataBatch<R>["records"] {
     const { unreadableRecord } = this.#records;
     const records: DataBatch<R>["records"][number][] = [];
@@ -151,7 +151,7 @@ export class BatchCodec<R> {
           key === null ? unreadableRecord : this.#records.decodeRecord({ key, value }, view);
         if (record === undefined) continue;
         records.push({ offset, record });
-        owners.onReplayed(record, view);
+        owners?.onReplayed(record, view);
       }
       return records;
     } catch (error) {

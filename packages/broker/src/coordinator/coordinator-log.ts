@@ -1,5 +1,5 @@
 import { type Failure, failure, type FairScheduler, Fifo, type Offset } from "@sordini/base";
-import type { AppendOutcome, Refused, ReplicatedLog } from "@sordini/base/pipeline";
+import type { AppendOutcome, Effect, Refused, ReplicatedLog } from "@sordini/base/pipeline";
 import { iterateBatches } from "@sordini/records";
 import type { ReadResult } from "@sordini/storage";
 import { coordinatorReplayBytesPerTick } from "../limits.ts";
@@ -14,6 +14,8 @@ export interface CoordinatorLogOptions<Image> extends LeadershipCheckOptions {
   readonly emptyImage: Image;
   /** Applies the encoded batches to `image` and returns the new image. */
   readonly replay: (image: Image, batches: Uint8Array) => Image;
+  /** Called before a planned image becomes the committed one in place of a replay of `entry`. */
+  readonly onAdopting: (entry: Uint8Array, images: Effect<Image>) => void;
   /** False if this broker has lost its controller session, so it may not know of a new leader. */
   readonly hasControllerSession: () => boolean;
   /** If true, even a reply that writes nothing is sent only after a leadership check. */
@@ -28,16 +30,19 @@ export interface CoordinatorLogOptions<Image> extends LeadershipCheckOptions {
   readonly onEnded: () => void;
 }
 
-interface Uncommitted {
+interface Uncommitted<Image> {
+  readonly entry: Uint8Array;
+  readonly start: Offset;
   readonly end: Offset;
+  readonly effect: Effect<Image>;
   readonly done: (end: AppendOutcome) => void;
 }
 
 /**
  * A partition of an internal topic that this broker leads, as the log of a `CommandPipeline`. The
- * committed image is always built by reading the partition, whether this leader or an earlier one
- * wrote the records. Loading therefore needs no code of its own, and the next coordinator is sure
- * to compute the same image.
+ * committed image is what a replay of the partition gives. When an append commits that was planned
+ * on the committed image, the plan has already computed the next image. All other records are read
+ * and replayed: those of earlier leaders, of clients, and of appends that were in doubt.
  */
 export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObserver {
   readonly #options: CoordinatorLogOptions<Image>;
@@ -48,7 +53,7 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
   #replayedEnd: Offset;
   /** The log end when this leadership began. Some records below it may not have committed yet. */
   readonly #inheritedEnd: Offset;
-  readonly #uncommitted = new Fifo<Uncommitted>();
+  readonly #uncommitted = new Fifo<Uncommitted<Image>>();
   /** The end of the last append that was reported as in doubt. It may still commit. */
   #inDoubtEnd: Offset = 0;
   /** The end of the last append. Records beyond it and `#replayedEnd` come from a client. */
@@ -94,14 +99,15 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
     return this.#image;
   }
 
-  append(entry: Uint8Array, done: (end: AppendOutcome) => void): void {
+  append(entry: Uint8Array, done: (end: AppendOutcome) => void, effect: Effect<Image>): void {
     if (this.#isStopped) return done(notLeading);
     if (this.#leader.checkAppendable(-1) !== null) return done(busy);
     // Clients may write to `_schemas`. A plan that has not seen their records must not follow them.
     if (this.#leader.logEnd > Math.max(this.#replayedEnd, this.#appendedEnd)) return done(busy);
+    const start = this.#leader.logEnd;
     const end = this.#leader.append(entry, [...iterateBatches(entry)]);
     this.#appendedEnd = end;
-    this.#uncommitted.push({ end, done });
+    this.#uncommitted.push({ entry, start, end, effect, done });
   }
 
   /**
@@ -160,6 +166,7 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
   #replayCommitted(): void {
     if (this.#isReading || this.#isStopped) return;
     const end = this.#leader.highWatermark;
+    this.#adoptPlans(end);
     if (this.#replayedEnd >= end) return this.#reportProgress();
     try {
       const request = { offset: this.#replayedEnd, bytesMax: coordinatorReplayBytesPerTick, end };
@@ -179,6 +186,18 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
       );
     } catch (error) {
       this.#onReadError(error);
+    }
+  }
+
+  /** Takes the planned image of each append below `end` that directly follows the image. */
+  #adoptPlans(end: Offset): void {
+    for (let head = this.#uncommitted.first; head !== undefined; head = this.#uncommitted.first) {
+      const { before, after } = head.effect;
+      if (head.end > end || head.start !== this.#replayedEnd || before !== this.#image) return;
+      this.#options.onAdopting(head.entry, { before: this.#image, after });
+      this.#image = after;
+      this.#replayedEnd = head.end;
+      this.#reportProgress();
     }
   }
 

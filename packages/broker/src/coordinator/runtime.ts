@@ -23,7 +23,7 @@ export interface CoordinatorPorts
   extends Pick<InternalTopicOptions, "view" | "client">,
     Pick<
       ShardOptions<never, never>,
-      "clock" | "timers" | "wheel" | "log" | "sync" | "hasControllerSession"
+      "clock" | "timers" | "wheel" | "log" | "sync" | "hasControllerSession" | "compareImages"
     > {
   readonly nodeId: NodeId;
   readonly crc32c: Crc32c;

@@ -25,6 +25,7 @@ import { KeyTimers } from "./key-timers.ts";
 import { type Accounting, Ledger } from "./ledger.ts";
 import type { PendingCall } from "./pending-call.ts";
 import type {
+  CompareImages,
   CoordinatorPlan,
   CoordinatorTypes,
   ImageOf,
@@ -48,6 +49,8 @@ export interface ShardOptions<T extends CoordinatorTypes, H extends ShardHandler
   readonly log: LogSink;
   /** Returns the error code for a command whose batch exceeds the topic's `max.message.bytes`. */
   readonly tooLargeError: (command: T["command"]) => Failure["error"];
+  /** See `BrokerOptions.compareImages`. */
+  readonly compareImages?: CompareImages | undefined;
   readonly onLoaded: () => void;
   /** Called when the log cannot be read. The shard is useless, but a new one may succeed. */
   readonly onUnreadable: () => void;
@@ -133,6 +136,8 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
       leader,
       emptyImage: machine.emptyState.image,
       replay: (image, bytes) => machine.replay(image, codec.decode(bytes, this.#ledger)),
+      onAdopting: (entry, { before, after }) =>
+        options.compareImages?.(leader.name, after, machine.replay(before, codec.decode(entry))),
       onLoaded: () => this.#takeOver(),
       onUnreadable: (reason) => {
         const fields = { partition: leader.name, reason: reason.message };

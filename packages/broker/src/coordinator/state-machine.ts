@@ -15,6 +15,8 @@ export interface CoordinatorTypes {
 
 export type ImageOf<T extends CoordinatorTypes> = T["state"]["image"];
 
+export type CompareImages = (partition: string, planned: unknown, replayed: unknown) => void;
+
 /**
  * The pure logic of a coordinator. Its state is divided by key, such as a group id or a
  * transactional id. The key selects the partition, and each command and timer concerns one key.

@@ -45,6 +45,7 @@ import {
 } from "@sordini/storage";
 import { Chance } from "@sordini/toolkit/chance";
 import type { AcksOneResponse, NodeView } from "../checkers/cluster-view.ts";
+import { compareImages } from "../checkers/coordinator-images.ts";
 import { observeAcksOne } from "./observe-acks-one.ts";
 import type { Listeners } from "../network/listeners.ts";
 import type { KafkaEndpoint } from "../network/kafka-socket.ts";
@@ -365,6 +366,7 @@ export class SimNode implements NodeView {
         () => ({ stop: () => this.#host.onStopping(this) }),
       ],
       applyEntries: this.#host.applyEntries,
+      compareImages,
       openSchemaRegistry: simSchemaRegistry(process, new Chance(this.#rng("schema checker"))),
       onSpaceFreed: (reason) => this.#died(process, new DiskSpaceFreedError(reason)),
       onReplaced: (reason) => this.#died(process, new ReplacedError(reason)),

@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/broker/src/coordinator/coordinator-log.ts",
-      fragment: "this.#uncommitted.push({ end, done });",
+      fragment: "this.#uncommitted.push({ entry, start, end, effect, done });",
       replacement: 'done({ outcome: "committed" });',
     },
   ],
