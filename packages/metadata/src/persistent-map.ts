@@ -269,7 +269,13 @@ function countBits(word: number): number {
  */
 function hashOf(key: string | number): number {
   if (typeof key === "number") return key >>> 0;
+  if (key === latest.key) return latest.hash;
   let hash = 0x811c_9dc5;
   for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x0100_0193);
-  return (hash ^ (hash >>> 15)) >>> 0;
+  latest.key = key;
+  latest.hash = (hash ^ (hash >>> 15)) >>> 0;
+  return latest.hash;
 }
+
+/** The text that was hashed last. A request usually looks up one name in several maps. */
+const latest = { key: null as string | null, hash: 0 };

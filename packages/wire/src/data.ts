@@ -27,7 +27,7 @@ export interface Data<F extends Fields = Fields> extends DataDefinition<F> {
    * data that a broker wrote itself, which must be readable even if it exceeds `entriesMax`.
    */
   decode(bytes: Uint8Array, options?: { readonly isOwn: boolean }): Message<F>;
-  /** Encodes the data, by default in the last version. */
+  /** Encodes the data, by default in the last version. Small results share a buffer. */
   encode(value: Draft<F>, version?: number): Uint8Array;
 }
 
@@ -63,7 +63,7 @@ export function data<F extends Fields>(definition: DataDefinition<F>): Data<F> {
       writer.reset();
       writer.int16(version);
       (encoders[version] ??= structEncoder(fields, formatOf(version)))(writer, value);
-      return joined(writer);
+      return writer.size === writer.length ? writer.take() : joined(writer);
     },
   };
 }

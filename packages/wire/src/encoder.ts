@@ -1,4 +1,11 @@
-import { AssertionError, stringBytesMax, utf8Encode, utf8EncodeInto, viewOf } from "@sordini/base";
+import {
+  AssertionError,
+  stringBytesMax,
+  shortTextMax,
+  utf8Encode,
+  utf8EncodeInto,
+  viewOf,
+} from "@sordini/base";
 import { defaultsOf, type Format, layoutOf, type ResolvedField } from "./layout.ts";
 import { MessageWriter } from "./message-writer.ts";
 import type { Fields, FieldType } from "./schema.ts";
@@ -166,30 +173,34 @@ function valueEncoder(type: FieldType, format: Format): Encode {
 
 /** Writes a string with an int16 length. */
 export function string(writer: MessageWriter, value: unknown): void {
-  const text = shortText(value as string);
-  writer.int16(text.length).raw(text);
+  const text = encodable(value as string);
+  writeText(writer.int16(text.length), text);
 }
 
 function compactString(writer: MessageWriter, value: unknown): void {
-  const text = shortText(value as string);
-  writer.uvarint(text.length + 1).raw(text);
+  const text = encodable(value as string);
+  writeText(writer.uvarint(text.length + 1), text);
 }
 
-/** Allocating an array for a string of more than this length takes longer than encoding it. */
-const allocatedLengthMax = 64;
 const scratch = new Uint8Array(stringBytesMax);
 
-/** The result is valid until the next call. */
-function shortText(value: string): Uint8Array {
-  if (value.length > allocatedLengthMax) {
-    const { read, written } = utf8EncodeInto(value, scratch);
-    if (read === value.length) return scratch.subarray(0, written);
-  }
-  const text = utf8Encode(value);
-  if (text.length > stringBytesMax) {
-    throw new AssertionError(`a string of ${text.length} bytes is too long to encode`);
-  }
-  return text;
+/** Returns a short ASCII string itself, and otherwise bytes that are valid until the next call. */
+function encodable(value: string): string | Uint8Array {
+  if (value.length <= shortTextMax && isAscii(value)) return value;
+  const { read, written } = utf8EncodeInto(value, scratch);
+  if (read === value.length) return scratch.subarray(0, written);
+  throw new AssertionError(`a string of ${utf8Encode(value).length} bytes is too long to encode`);
+}
+
+function isAscii(text: string): boolean {
+  let allBits = 0;
+  for (let i = 0; i < text.length; i++) allBits |= text.charCodeAt(i);
+  return allBits < 0x80;
+}
+
+function writeText(writer: MessageWriter, text: string | Uint8Array): void {
+  if (typeof text === "string") writer.ascii(text);
+  else writer.raw(text);
 }
 
 function bytes(writer: MessageWriter, value: unknown): void {

@@ -23,5 +23,6 @@ export function encodeAssignment(cluster: ClusterImage, assignment: Assignment):
     return topic === undefined ? [] : [{ topic, partitions }];
   });
   // All versions have the same fields, and every client can read version 0.
-  return consumerAssignment.encode({ assignedPartitions, userData: null }, 0);
+  // A downgraded group keeps the bytes, which must not hold on to a shared buffer.
+  return consumerAssignment.encode({ assignedPartitions, userData: null }, 0).slice();
 }

@@ -33,10 +33,14 @@ export function planCommitOffsets(
   renewSession(draft, command.memberId);
   const wanted = command.onlyIfSubscribed ? subscribedOffsetsOf(draft, command) : command.offsets;
   const records: CoordinatorRecord[] = [];
+  const restoring = new Map<string, boolean>();
+  const isRestoring = (topic: string): boolean => isImporting(draft.context.cluster, topic);
   const offsets = wanted.map((offset) => {
     const { topic, partition } = offset;
+    const isPending = restoring.getOrInsertComputed(topic, isRestoring);
     const record =
-      checkRestore(draft, offset, command) ?? toRecord(draft, offset, command.retentionMs);
+      checkRestore(draft, offset, { isPending, isImport: command.isImport === true }) ??
+      toRecord(draft, offset, command.retentionMs);
     if (isFailure<CoordinatorRecord>(record)) return { topic, partition, failure: record };
     records.push(record);
     return { topic, partition, failure: null };
@@ -118,11 +122,10 @@ function isNonMember({ memberId, instanceId, generation }: CommitOffsets): boole
 function checkRestore(
   draft: Draft,
   { topic, partition, offset }: NewOffset,
-  command: CommitOffsets,
+  { isPending, isImport }: { readonly isPending: boolean; readonly isImport: boolean },
 ): Failure | null {
   const { cluster } = draft.context;
-  const isPending = isImporting(cluster, topic);
-  if (isPending === (command.isImport === true)) return null;
+  if (isPending === isImport) return null;
   if (!isPending)
     return failure("POLICY_VIOLATION", `Topic ${quoted(topic)} is not being restored`);
   // A consumer that waits for the topic keeps committing the restored offset.
