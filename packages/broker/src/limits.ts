@@ -145,8 +145,10 @@ export const partitionPushBytesMax = 256 * 1024;
 export const catchUpChunkMs = 50;
 /** The size of a throttled push on a slow stream, where live pushes may wait long behind it. */
 export const catchUpChunkBytes = 128 * 1024;
-/** The throttled bytes that one stream may send beyond the follower's last reported positions. */
+/** The smallest window of a stream's background pushes: the bytes that are unacknowledged. */
 export const catchUpWindowBytes = 4 * catchUpChunkBytes;
+/** A move's window grows to at most this much of its rate. At the default, it does not grow. */
+export const catchUpWindowMs = 15;
 /** How much delay the backlog of a follower may add to its stream before less of it is sent. */
 export const backlogDelayMs = 5;
 /** The same while producers write so fast that the follower barely gains on them. */

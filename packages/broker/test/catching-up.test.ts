@@ -72,17 +72,57 @@ test("catching up waits for background time slices, and commits do not", async (
   await time.until(() => cluster.state(old).isr.length === 2);
 });
 
-test.each([
-  { roundTripMs: 10, expectedBytes: catchUpWindowBytes + catchUpChunkBytes },
-  { roundTripMs: 200, expectedBytes: catchUpChunkBytes },
-])("a move pushes $expectedBytes bytes if a push takes $roundTripMs ms", async (link) => {
+const defaultRate = 32 << 20;
+
+function move(bytesPerSecond: number) {
   const { time } = new TestCluster();
-  const throttle: Partial<ReplicationThrottle> = { isThrottled: () => true, limits: () => false };
-  const partition: Partial<Followers> = { isCatchingUp: () => true };
+  const throttle: Partial<ReplicationThrottle> = {
+    isThrottled: () => true,
+    limits: () => false,
+    rateOf: () => bytesPerSecond,
+  };
+  const partition: Partial<Followers> = { isCatchingUp: () => true, unsentBytesFor: () => 1 };
   const followers = partition as Followers;
   const options = { followerId: 2, clock: time, wake: () => undefined };
   const queue = new CatchUpQueue({ ...options, throttle: throttle as ReplicationThrottle });
   queue.update(followers);
+  return { time, queue, followers };
+}
+
+/** Moves a partition over a link for 3 s. Returns its portion of the link, and the longest queue. */
+async function moveOver(link: { bytesPerMs: number; roundTripMs: number }, rate: number) {
+  const { time, queue, followers } = move(rate);
+  let [end, linkFreeAtMs, queuedBytesMax] = [0, 0, 0];
+  for (let ms = 0; ms < 3000; ms++) {
+    while (queue.next() !== null) {
+      const bytes = queue.pushBytesMax;
+      const pushEnd = (end += bytes);
+      linkFreeAtMs = Math.max(linkFreeAtMs, ms) + bytes / link.bytesPerMs;
+      queuedBytesMax = Math.max(queuedBytesMax, (linkFreeAtMs - ms) * link.bytesPerMs);
+      queue.onSent(followers, { end, bytes });
+      const acknowledge = () => queue.onAcknowledged(followers, pushEnd);
+      time.after(linkFreeAtMs - ms + link.roundTripMs, acknowledge);
+    }
+    await time.advance(1);
+  }
+  return { fraction: end / 3000 / link.bytesPerMs, queuedBytesMax };
+}
+
+test("with a high rate, a move fills a link with round trips of 10 ms", async () => {
+  const { fraction } = await moveOver({ bytesPerMs: 300_000, roundTripMs: 10 }, 1e9);
+  expect(fraction).toBeGreaterThan(0.9);
+});
+
+test("at the default rate, a move queues only its smallest window on a slow link", async () => {
+  const { queuedBytesMax } = await moveOver({ bytesPerMs: 4_000, roundTripMs: 1 }, defaultRate);
+  expect(Math.round(queuedBytesMax)).toBeLessThanOrEqual(catchUpWindowBytes + catchUpChunkBytes);
+});
+
+test.each([
+  { roundTripMs: 10, expectedBytes: catchUpWindowBytes + catchUpChunkBytes },
+  { roundTripMs: 200, expectedBytes: catchUpChunkBytes },
+])("a move pushes $expectedBytes bytes if a push takes $roundTripMs ms", async (link) => {
+  const { time, queue, followers } = move(defaultRate);
   for (let end = 1; end <= 100; end++) {
     queue.onSent(followers, { end, bytes: queue.pushBytesMax });
     await time.advance(link.roundTripMs);

@@ -6,7 +6,7 @@ import { PushWindow } from "../src/push/push-window.ts";
 function copy(link: { bytesPerMs: number; roundTripMs: number }, isUrgent = false) {
   const { bytesPerMs, roundTripMs } = link;
   let nowMs = 0;
-  const window = new PushWindow({ monotonicMs: () => nowMs }, replicationWindowBytesMax);
+  const window = new PushWindow({ monotonicMs: () => nowMs }, () => replicationWindowBytesMax);
   const acknowledgeAtMs: number[] = [];
   let linkFreeAtMs = 0;
   let longestQueueMs = 0;
@@ -44,7 +44,7 @@ test("on a local network, only a backlog that competes with producers queues meg
 });
 
 test("a detached partition frees its part of the window", () => {
-  const window = new PushWindow({ monotonicMs: () => 0 }, replicationWindowBytesMax);
+  const window = new PushWindow({ monotonicMs: () => 0 }, () => replicationWindowBytesMax);
   const { freeBytes } = window;
   window.onSent("orders-0", { end: 1, bytes });
   window.remove("orders-0");

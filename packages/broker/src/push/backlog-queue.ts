@@ -15,7 +15,7 @@ export class BacklogQueue<Partition> {
   readonly #ready = new Set<Partition>();
 
   constructor(clock: Clock) {
-    this.window = new PushWindow(clock, replicationWindowBytesMax);
+    this.window = new PushWindow(clock, () => replicationWindowBytesMax);
   }
 
   /** Whether a waiting partition may push now. */

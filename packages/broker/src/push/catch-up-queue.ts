@@ -1,5 +1,12 @@
 import { type Clock, type Millis, type NodeId, type Offset } from "@sordini/base";
-import { catchUpChunkBytes, catchUpChunkMs, catchUpWindowBytes, slowRetryMs } from "../limits.ts";
+import {
+  catchUpChunkBytes,
+  catchUpChunkMs,
+  catchUpWindowBytes,
+  catchUpWindowMs,
+  replicationWindowBytesMax,
+  slowRetryMs,
+} from "../limits.ts";
 import type { Followers } from "../replicas/followers.ts";
 import { RateMeter } from "../replicas/rate-meter.ts";
 import { PushWindow, type SentPush } from "./push-window.ts";
@@ -18,8 +25,9 @@ export interface CatchUpQueueOptions {
  * the fewest bytes left first, so that moves finish early and a partition that grows faster than it
  * is copied cannot hold up the others.
  *
- * Only a small window of their pushes may be unacknowledged. A live push therefore never has much
- * ahead of it, and the follower can enforce its own rate by delaying its acknowledgements.
+ * Only a window of their pushes may be unacknowledged. A live push therefore never has much ahead
+ * of it, and the follower can enforce its own rate by delaying its acknowledgements. The window
+ * grows only for a rate above the default, because on a slow link it can double a live push's wait.
  */
 export class CatchUpQueue {
   readonly #options: CatchUpQueueOptions;
@@ -33,7 +41,10 @@ export class CatchUpQueue {
 
   constructor(options: CatchUpQueueOptions) {
     this.#options = options;
-    this.#window = new PushWindow(options.clock, catchUpWindowBytes);
+    this.#window = new PushWindow(options.clock, () => {
+      const byRate = (options.throttle.rateOf("leader") * catchUpWindowMs) / 1000;
+      return Math.min(byRate, replicationWindowBytesMax);
+    });
   }
 
   get isEmpty(): boolean {
@@ -47,11 +58,11 @@ export class CatchUpQueue {
 
   /**
    * The size limit of the next push. Each push costs a read, a message and often a sync, so a fast
-   * stream fills its window with one. No push exceeds the window by more than the smallest size.
+   * stream sends large ones. No push exceeds the window by more than the smallest size.
    */
   get pushBytesMax(): number {
     const byRate = Math.floor((this.bytesPerSecond * catchUpChunkMs) / 1000);
-    const byWindow = this.#window.freeBytes + catchUpChunkBytes;
+    const byWindow = Math.min(this.#window.freeBytes, catchUpWindowBytes) + catchUpChunkBytes;
     return Math.max(catchUpChunkBytes, Math.min(byRate, byWindow));
   }
 

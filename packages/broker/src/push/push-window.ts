@@ -20,14 +20,14 @@ export interface SentPush {
  */
 export class PushWindow<Partition> {
   readonly #clock: Pick<Clock, "monotonicMs">;
-  readonly #bytesMax: number;
+  readonly #bytesMax: () => number;
   readonly #pushes = new Map<Partition, Fifo<SentPush & { readonly atMs: Millis }>>();
   #sizeBytes = catchUpWindowBytes;
   #usedBytes = 0;
   /** The shortest time to an acknowledgement since the window last had its smallest size. */
   #baseMs: Millis = 0;
 
-  constructor(clock: Pick<Clock, "monotonicMs">, bytesMax: number) {
+  constructor(clock: Pick<Clock, "monotonicMs">, bytesMax: () => number) {
     this.#clock = clock;
     this.#bytesMax = bytesMax;
   }
@@ -72,6 +72,6 @@ export class PushWindow<Partition> {
     // Even without a queue, a push may have to wait for the follower's previous sync and its own.
     const hasQueued = tookMs > 2 * this.#baseMs + delayMs;
     const sizeBytes = this.#sizeBytes + (hasQueued ? -bytes : bytes) / 2;
-    this.#sizeBytes = Math.min(Math.max(sizeBytes, catchUpWindowBytes), this.#bytesMax);
+    this.#sizeBytes = Math.max(Math.min(sizeBytes, this.#bytesMax()), catchUpWindowBytes);
   }
 }

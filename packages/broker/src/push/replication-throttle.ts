@@ -45,9 +45,15 @@ export class ReplicationThrottle {
   constructor({ view, clock, timers }: ReplicationThrottleOptions) {
     this.#view = view;
     const limiterOf = (side: Side) =>
-      new RateLimiter({ clock, timers, bytesPerSecond: () => this.#rateOf(side) });
+      new RateLimiter({ clock, timers, bytesPerSecond: () => this.rateOf(side) });
     this.sending = limiterOf("leader");
     this.receiving = limiterOf("follower");
+  }
+
+  /** Returns this broker's limit for that end of its streams, in bytes per second. */
+  rateOf(side: Side): number {
+    const { kafkaRates, defaultRate } = this.#settings();
+    return kafkaRates[side] === unlimited ? defaultRate : Math.max(1, kafkaRates[side]);
   }
 
   /** Returns true if this broker, at that end of the stream, must limit the follower's rate. */
@@ -106,10 +112,5 @@ export class ReplicationThrottle {
       };
     }
     return this.#cached;
-  }
-
-  #rateOf(side: Side): number {
-    const { kafkaRates, defaultRate } = this.#settings();
-    return kafkaRates[side] === unlimited ? defaultRate : Math.max(1, kafkaRates[side]);
   }
 }
