@@ -133,8 +133,7 @@ async function open(load: Load, cluster: Cluster): Promise<RunningLoad> {
     await filler.turn(0);
     // A last record with acks=all proves that the followers have the whole history.
     await untilWritable(cluster, topic);
-    // The kernel would otherwise write the history back during a turn, even of another side.
-    await run("sync", ["--file-system", nodes[0].dataDirectory]);
+    await finishWriteback(cluster);
   }
   const bystander = load.hasBystander
     ? stack.use(await createTopic(cluster, { partitions: 3, replicas: 3 }))
@@ -146,7 +145,17 @@ async function open(load: Load, cluster: Cluster): Promise<RunningLoad> {
   const whole = { ...job, ...listener, bystanderTopic: bystander?.name, evicted };
   const running = stack.use(await startLoad(side, whole));
   const kept = stack.move();
-  return { ...running, [Symbol.asyncDispose]: () => kept.disposeAsync() };
+  const turn = async (seconds: number): Promise<Report> => {
+    const report = await running.turn(seconds);
+    await finishWriteback(cluster);
+    return report;
+  };
+  return { side, turn, [Symbol.asyncDispose]: () => kept.disposeAsync() };
+}
+
+/** The kernel would otherwise write unsynced records during a later turn, even of another side. */
+async function finishWriteback({ nodes }: Cluster): Promise<void> {
+  await run("sync", ["--file-system", nodes[0].dataDirectory]);
 }
 
 /** Derives the rate and the costs of one sample from its turns. */
