@@ -26,12 +26,12 @@ function contentBytesOf(value: unknown): number {
   return Object.values(value).reduce((sum: number, field) => sum + contentBytesOf(field), 0);
 }
 
-/** Estimates the bytes of an offset in the planned and the committed image, or 0 for none. */
+/** Estimates the bytes of an offset, with an update that has yet to commit, or 0 for none. */
 export function footprintOfOffset(offset: { readonly metadata: string } | undefined): number {
   return offset === undefined ? 0 : 4 * fieldBytes + 2 * offset.metadata.length;
 }
 
-/** Estimates the bytes of a share group's page in the planned and the committed image together. */
+/** Estimates the bytes of a share group's page, with an update that has yet to commit. */
 export function footprintOfPage(page: { readonly content: Uint8Array } | undefined): number {
   return page === undefined ? 0 : 8 * fieldBytes + 2 * page.content.length;
 }

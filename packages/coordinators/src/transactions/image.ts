@@ -70,7 +70,7 @@ export function resultOf({ state }: TransactionMetadata): TransactionResult | nu
 
 /**
  * The memory of an id without its text, as measured on the heap with 100,000 ids: its
- * timer, and its entries in the planned and the committed image.
+ * timer, and its entry in the image, with an update that has yet to commit.
  */
 const bytesPerId = 950;
 const bytesPerTopic = 100;

@@ -1,4 +1,12 @@
-import { type Failure, failure, isFailure, type Millis, quoted } from "@sordini/base";
+import {
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  quoted,
+  utf8Decode,
+  utf8Encode,
+} from "@sordini/base";
 import {
   type JobContent,
   type ScheduleChange,
@@ -84,7 +92,9 @@ function toJob(change: RequestedChange, scope: Scope): StoredJob | Failure {
   }
   const job = { dueMs, deduplicateMs, cron: "", timeZone: "", partition, key, value, headers };
   if (!change.cron) return job;
-  const repeat = { cron: change.cron.trim(), timeZone: change.timeZone || "UTC" };
+  // The image keeps the expression, and a slice would keep the untrimmed text in memory with it.
+  const cron = utf8Decode(utf8Encode(change.cron.trim()));
+  const repeat = { cron, timeZone: change.timeZone || "UTC" };
   const tickMs = isImport ? dueMs : nextTickOf(repeat, nowMs);
   if (typeof tickMs !== "number") return tickMs;
   return { ...job, ...repeat, dueMs: tickMs, deduplicateMs: 0 };

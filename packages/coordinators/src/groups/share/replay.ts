@@ -44,7 +44,7 @@ export function replayShareGroup(
   }
 }
 
-/** An assigned partition is a number in the planned image, the committed image and the target. */
+/** An assigned partition is a number in the image, in an uncommitted update and in the target. */
 function bytesOf(member: ShareMember | undefined): number {
   const count = (member?.assigned ?? []).reduce((sum, each) => sum + each.partitions.length, 0);
   return footprintOf(member) + 3 * 8 * count;
