@@ -1,12 +1,13 @@
 import { expect, test } from "vitest";
-import { partitionPushBytesMax as bytes, replicationWindowBytesMax } from "../src/limits.ts";
+import { partitionPushBytesMax as bytes } from "../src/limits.ts";
+import { backlogLimits } from "../src/push/backlog-queue.ts";
 import { PushWindow } from "../src/push/push-window.ts";
 
 /** Sends a backlog over a link. Returns its portion of the link, and the longest queue. */
 function copy(link: { bytesPerMs: number; roundTripMs: number }, isUrgent = false) {
   const { bytesPerMs, roundTripMs } = link;
   let nowMs = 0;
-  const window = new PushWindow({ monotonicMs: () => nowMs }, () => replicationWindowBytesMax);
+  const window = new PushWindow({ monotonicMs: () => nowMs }, backlogLimits);
   const acknowledgeAtMs: number[] = [];
   let linkFreeAtMs = 0;
   let longestQueueMs = 0;
@@ -44,7 +45,7 @@ test("on a local network, only a backlog that competes with producers queues meg
 });
 
 test("a detached partition frees its part of the window", () => {
-  const window = new PushWindow({ monotonicMs: () => 0 }, () => replicationWindowBytesMax);
+  const window = new PushWindow({ monotonicMs: () => 0 }, backlogLimits);
   const { freeBytes } = window;
   window.onSent("orders-0", { end: 1, bytes });
   window.remove("orders-0");

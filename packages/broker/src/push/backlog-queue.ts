@@ -1,6 +1,12 @@
 import type { Clock } from "@sordini/base";
 import { partitionPushBytesMax, replicationWindowBytesMax } from "../limits.ts";
-import { PushWindow } from "./push-window.ts";
+import { PushWindow, type PushWindowLimits } from "./push-window.ts";
+
+/** Even without a queue, a push may have to wait for the follower's previous sync and its own. */
+export const backlogLimits: PushWindowLimits = {
+  bytesMax: () => replicationWindowBytesMax,
+  slowdownMax: 2,
+};
 
 /**
  * The partitions of one replication stream that catch up without a throttle. They share a window,
@@ -15,7 +21,7 @@ export class BacklogQueue<Partition> {
   readonly #ready = new Set<Partition>();
 
   constructor(clock: Clock) {
-    this.window = new PushWindow(clock, () => replicationWindowBytesMax);
+    this.window = new PushWindow(clock, backlogLimits);
   }
 
   /** Whether a waiting partition may push now. */

@@ -27,7 +27,7 @@ export interface CatchUpQueueOptions {
  *
  * Only a window of their pushes may be unacknowledged. A live push therefore never has much ahead
  * of it, and the follower can enforce its own rate by delaying its acknowledgements. The window
- * grows only for a rate above the default, because on a slow link it can double a live push's wait.
+ * grows only for a rate above the default, and yields sooner than the backlog's: a move is not urgent.
  */
 export class CatchUpQueue {
   readonly #options: CatchUpQueueOptions;
@@ -41,10 +41,11 @@ export class CatchUpQueue {
 
   constructor(options: CatchUpQueueOptions) {
     this.#options = options;
-    this.#window = new PushWindow(options.clock, () => {
+    const bytesMax = (): number => {
       const byRate = (options.throttle.rateOf("leader") * catchUpWindowMs) / 1000;
       return Math.min(byRate, replicationWindowBytesMax);
-    });
+    };
+    this.#window = new PushWindow(options.clock, { bytesMax, slowdownMax: 1 });
   }
 
   get isEmpty(): boolean {

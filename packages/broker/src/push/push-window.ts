@@ -9,6 +9,12 @@ export interface SentPush {
   readonly isUrgent?: boolean;
 }
 
+export interface PushWindowLimits {
+  readonly bytesMax: () => number;
+  /** A push counts as queued if it takes this many times the shortest time, plus a fixed delay. */
+  readonly slowdownMax: number;
+}
+
 /**
  * Limits the unacknowledged bytes of the partitions that are catching up on one stream, because a
  * push for which a commit waits has to queue behind them. At 4 MB/s, the stream's whole credit
@@ -20,16 +26,16 @@ export interface SentPush {
  */
 export class PushWindow<Partition> {
   readonly #clock: Pick<Clock, "monotonicMs">;
-  readonly #bytesMax: () => number;
+  readonly #limits: PushWindowLimits;
   readonly #pushes = new Map<Partition, Fifo<SentPush & { readonly atMs: Millis }>>();
   #sizeBytes = catchUpWindowBytes;
   #usedBytes = 0;
   /** The shortest time to an acknowledgement since the window last had its smallest size. */
   #baseMs: Millis = 0;
 
-  constructor(clock: Pick<Clock, "monotonicMs">, bytesMax: () => number) {
+  constructor(clock: Pick<Clock, "monotonicMs">, limits: PushWindowLimits) {
     this.#clock = clock;
-    this.#bytesMax = bytesMax;
+    this.#limits = limits;
   }
 
   /** The bytes that may still be sent. The last push can make this negative. */
@@ -69,9 +75,9 @@ export class PushWindow<Partition> {
   #resize({ bytes, isUrgent = false }: SentPush, tookMs: Millis): void {
     if (this.#sizeBytes === catchUpWindowBytes || tookMs < this.#baseMs) this.#baseMs = tookMs;
     const delayMs = isUrgent ? urgentBacklogDelayMs : backlogDelayMs;
-    // Even without a queue, a push may have to wait for the follower's previous sync and its own.
-    const hasQueued = tookMs > 2 * this.#baseMs + delayMs;
+    const { bytesMax, slowdownMax } = this.#limits;
+    const hasQueued = tookMs > slowdownMax * this.#baseMs + delayMs;
     const sizeBytes = this.#sizeBytes + (hasQueued ? -bytes : bytes) / 2;
-    this.#sizeBytes = Math.max(Math.min(sizeBytes, this.#bytesMax()), catchUpWindowBytes);
+    this.#sizeBytes = Math.max(Math.min(sizeBytes, bytesMax()), catchUpWindowBytes);
   }
 }
