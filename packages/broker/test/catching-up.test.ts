@@ -3,6 +3,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { catchUpChunkBytes, catchUpWindowBytes } from "../src/limits.ts";
 import type { Followers } from "../src/replicas/followers.ts";
 import { CatchUpQueue } from "../src/push/catch-up-queue.ts";
+import type { RateLimiter } from "../src/push/rate-limiter.ts";
 import type { ReplicationThrottle } from "../src/push/replication-throttle.ts";
 import { DeferredPushes } from "../src/push/deferred-pushes.ts";
 import type { ReplicaPush } from "../src/ports/replication-stream.ts";
@@ -80,6 +81,7 @@ function move(bytesPerSecond: number) {
     isThrottled: () => true,
     limits: () => false,
     rateOf: () => bytesPerSecond,
+    sending: { cancel: () => undefined } as Partial<RateLimiter> as RateLimiter,
   };
   const partition: Partial<Followers> = { isCatchingUp: () => true, unsentBytesFor: () => 1 };
   const followers = partition as Followers;
@@ -105,12 +107,20 @@ async function moveOver(link: { bytesPerMs: number; roundTripMs: number }, rate:
     }
     await time.advance(1);
   }
-  return { fraction: end / 3000 / link.bytesPerMs, queuedBytesMax };
+  return { fraction: end / 3000 / link.bytesPerMs, queuedBytesMax, queue, followers };
 }
 
 test("with a high rate, a move fills a link with round trips of 10 ms", async () => {
   const { fraction } = await moveOver({ bytesPerMs: 300_000, roundTripMs: 10 }, 1e9);
   expect(fraction).toBeGreaterThan(0.9);
+});
+
+test("a later move starts with the smallest window, so a follower can limit it", async () => {
+  const { queue, followers } = await moveOver({ bytesPerMs: 300_000, roundTripMs: 10 }, 1e9);
+  queue.remove(followers);
+  queue.update(followers);
+  queue.onSent(followers, { end: 1, bytes: catchUpWindowBytes });
+  expect(queue.next()).toBeNull();
 });
 
 test("at the default rate, a move queues only its smallest window on a slow link", async () => {

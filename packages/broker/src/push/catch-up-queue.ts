@@ -27,7 +27,7 @@ export interface CatchUpQueueOptions {
  *
  * Only a window of their pushes may be unacknowledged. A live push therefore never has much ahead
  * of it, and the follower can enforce its own rate by delaying its acknowledgements. The window
- * grows only for a rate above the default, and yields sooner than the backlog's: a move is not urgent.
+ * grows only for a rate above the default, and it shrinks sooner than the backlog's.
  */
 export class CatchUpQueue {
   readonly #options: CatchUpQueueOptions;
@@ -42,8 +42,9 @@ export class CatchUpQueue {
   constructor(options: CatchUpQueueOptions) {
     this.#options = options;
     const bytesMax = (): number => {
-      const byRate = (options.throttle.rateOf("leader") * catchUpWindowMs) / 1000;
-      return Math.min(byRate, replicationWindowBytesMax);
+      // The follower may have a rate of its own, but usually it has the same as this broker.
+      const rate = Math.min(options.throttle.rateOf("leader"), options.throttle.rateOf("follower"));
+      return Math.min((rate * catchUpWindowMs) / 1000, replicationWindowBytesMax);
     };
     this.#window = new PushWindow(options.clock, { bytesMax, slowdownMax: 1 });
   }
@@ -90,7 +91,10 @@ export class CatchUpQueue {
       if (!this.isEmpty) this.#members.delete(followers);
       return false;
     }
-    if (this.isEmpty) this.#sent = new RateMeter(clock.monotonicMs());
+    if (this.isEmpty) {
+      this.#sent = new RateMeter(clock.monotonicMs());
+      this.#window.restart();
+    }
     this.#members.add(followers);
     return true;
   }

@@ -72,6 +72,11 @@ export class PushWindow<Partition> {
     this.#pushes.delete(partition);
   }
 
+  /** Returns to the smallest size, because what earlier pushes have shown may no longer hold. */
+  restart(): void {
+    this.#sizeBytes = catchUpWindowBytes;
+  }
+
   #resize({ bytes, isUrgent = false }: SentPush, tookMs: Millis): void {
     if (this.#sizeBytes === catchUpWindowBytes || tookMs < this.#baseMs) this.#baseMs = tookMs;
     const delayMs = isUrgent ? urgentBacklogDelayMs : backlogDelayMs;

@@ -12,7 +12,7 @@ export interface WithheldPositionsOptions {
 
 /**
  * Enforces the receiving rate on one replication stream. A throttled replica reports its position
- * only after its pushes have been charged to the rate. The leader sends only a small window beyond
+ * only after its pushes have been charged to the rate. The leader sends only a window beyond
  * that position (see `CatchUpQueue`), while the other partitions of the stream are unaffected.
  */
 export class WithheldPositions {
