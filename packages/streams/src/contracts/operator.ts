@@ -1,4 +1,5 @@
 import type { Bytes, ConsumedRecord } from "@sordini/client";
+import type { Timeout } from "../operators/timeouts.ts";
 import type { DropReason } from "../types/app.ts";
 import type { Meta } from "../types/stream.ts";
 
@@ -39,6 +40,8 @@ export interface Operator {
   /** Handles a message from the node at position `input` of the node's `inputs`. */
   process(message: Message, input: number): void;
   readonly schedule?: Schedule | undefined;
+  /** Handles a due timeout, which the task has already deleted. */
+  readonly onTimeout?: ((timeout: Timeout) => void) | undefined;
 }
 
 /**
@@ -74,6 +77,8 @@ export interface OperatorContext {
   onResumed?(meta: Meta): void;
   /** Returns the largest time so far in the current record's partition, if that is a user's. */
   partitionTimeMs?(): number | undefined;
+  /** Returns the time on the clock of the timeouts. */
+  nowMs?(): number;
 }
 
 /** While a store has this key, a replay of its input could give other final results. */
@@ -99,11 +104,14 @@ export interface Store {
 /** The range that contains every result of `scheduledKey`. */
 export const scheduledKeys = { from: "@", to: "A" } as const;
 
+/** A range of scheduled keys, whose bounds are one character each. */
+export type KeyBounds = Readonly<Record<"from" | "to", string>>;
+
 const timeDigits = 16;
 
 /** Returns a key that sorts by `atMs`, a non-negative safe integer, and then by `id`. */
-export function scheduledKey(atMs: number, id: string): string {
-  return scheduledKeys.from + String(atMs).padStart(timeDigits, "0") + id;
+export function scheduledKey(atMs: number, id: string, range: KeyBounds = scheduledKeys): string {
+  return range.from + String(atMs).padStart(timeDigits, "0") + id;
 }
 
 export function parseScheduledKey(key: string): { readonly atMs: number; readonly id: string } {

@@ -46,6 +46,11 @@ export interface Subtopology {
   readonly schemas?: WriterSchemas;
   /** One for each "latest" join, in the order in which the tables must be loaded. */
   readonly tableLoads?: readonly TableLoad[];
+  /**
+   * Set if a processor has timeouts. It lists the topics whose records reach that processor through
+   * `keyBy`s. Each group comes after those that lead to it.
+   */
+  readonly timeoutUpstream?: readonly (readonly string[])[];
 }
 
 /** The topics of a join with the latest version of a table. */

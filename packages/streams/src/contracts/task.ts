@@ -57,6 +57,8 @@ export interface TaskOptions {
   readonly rereadEnds?:
     | ((topics: readonly string[], signal: AbortSignal) => Promise<ReadonlyMap<string, number>>)
     | undefined;
+  /** Default: none, so timeouts are stored, but neither start nor fire. */
+  readonly timeoutClock?: TimeoutClock | undefined;
   /** Returns about the time that a broker's clock shows. Default: it is unknown. */
   readonly brokerMs?: (() => number) | undefined;
   /** Default: none, and the values of records have no schema ids. */
@@ -70,6 +72,18 @@ export interface TaskOptions {
    * it. By default, a scan reads 1,024 keys, and a store keeps at least that many.
    */
   readonly scanLimit?: number | undefined;
+}
+
+/** What the timeouts of a task wait for. */
+export interface TimeoutClock {
+  nowMs(): number;
+  /** May resolve early. */
+  sleepUntil(atMs: number, signal: AbortSignal): Promise<void>;
+  /**
+   * Waits until the app has passed on what `timeoutUpstream` has now, and then resolves to the end
+   * offsets of the task's partitions, by topic.
+   */
+  readEnds(signal: AbortSignal): Promise<ReadonlyMap<string, number>>;
 }
 
 /**

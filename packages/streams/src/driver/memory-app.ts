@@ -18,6 +18,7 @@ import type { RecordCounts } from "../types/app.ts";
 import type { DeploymentPlan } from "../types/deployment.ts";
 import type { TestDeployOptions, TestDriverOptions } from "../types/driver.ts";
 import { limitsOf } from "./limits.ts";
+import { MemoryClock } from "./memory-clock.ts";
 import { MemoryState } from "./memory-state.ts";
 import { driverWallMs, MemoryTask } from "./memory-task.ts";
 import type { MemoryTopic } from "./memory-topic.ts";
@@ -50,6 +51,7 @@ export class MemoryApp implements StateAccess {
   readonly #options: MemoryAppOptions;
   readonly #name: string;
   readonly #state: MemoryState;
+  readonly #clock = new MemoryClock();
   #limits!: WriteLimits;
   readonly #keyCheck = new KeyChecker();
   readonly #tasks: MemoryTask[] = [];
@@ -122,6 +124,9 @@ export class MemoryApp implements StateAccess {
     try {
       for (let runs = 0, choices = 0; runs < taskRunsMax; choices++) {
         if (!this.#tasks.some(this.#isReady)) this.#advise(idlePartitions, 0);
+        while (!this.#tasks.some(this.#isReady) && this.#clock.nextMs <= this.#clock.nowMs) {
+          await this.#clock.wakeNext();
+        }
         const ready = this.#tasks.filter(this.#isReady);
         if (ready.length === 0 || choices === choicesMax) return;
         const task = ready[this.#options.scenario.chooseTask?.(ready.length) ?? 0] as MemoryTask;
@@ -130,7 +135,7 @@ export class MemoryApp implements StateAccess {
       throw new StreamsError(
         "INVALID_TOPOLOGY",
         `The topology was still writing to its own source topics after ${taskRunsMax} runs. ` +
-          "Filter the records that it writes back, so that the cycle ends.",
+          "Filter the records that it writes back, or give a repeating timeout a delay.",
       );
     } catch (error) {
       for (const task of this.#tasks) task.close();
@@ -141,6 +146,13 @@ export class MemoryApp implements StateAccess {
   /** Lets all partitions become idle, and then lets time run on. */
   async advanceTime(byMs: number): Promise<void> {
     await this.settle({ idlePartitions: true });
+    const endMs = this.#clock.nowMs + byMs;
+    // The clock stops at each due time, so that a timeout that another one sets counts from there.
+    while (this.#clock.nextMs <= endMs) {
+      this.#clock.nowMs = Math.max(this.#clock.nowMs, this.#clock.nextMs);
+      await this.settle({ idlePartitions: true });
+    }
+    this.#clock.nowMs = endMs;
     this.#advise(true, byMs);
     await this.settle({ idlePartitions: true });
   }
@@ -236,6 +248,7 @@ export class MemoryApp implements StateAccess {
         hasDeadLetterTopic: this.#options.deadLetterTopic !== null,
         lives,
         state: this.#state,
+        clock: this.#clock,
         limits: this.#limits,
         keyCheck: this.#keyCheck,
         writerStateOf: (topic) => (this.#chains.follows(topic) ? "apps" : "none"),

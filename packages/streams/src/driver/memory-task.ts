@@ -13,6 +13,7 @@ import {
 } from "../task/replay/replaying-task.ts";
 import type { PartitionState } from "../task/time/advisor.ts";
 import { consumedRecord } from "../task/stored-records.ts";
+import type { MemoryClock } from "./memory-clock.ts";
 import type { MemoryCommit, MemoryState } from "./memory-state.ts";
 import type { MemoryPartition } from "./memory-topic.ts";
 import type { Scenario } from "./scenario.ts";
@@ -28,6 +29,7 @@ export interface MemoryTaskOptions
   readonly scenario: Scenario;
   readonly lives: PartLives;
   readonly state: MemoryState;
+  readonly clock: MemoryClock;
   /** Returns the task's partition of a source topic. */
   readonly logOf: (topic: string) => MemoryPartition;
   /** Writes the outputs and the dead letters of a checkpoint that is being committed. */
@@ -135,6 +137,11 @@ export class MemoryTask {
     return new Map(subtopology.sources.map(({ topicName }) => [topicName, offsetIn(topicName)]));
   }
 
+  get #endOffsets(): Map<string, number> {
+    const { subtopology, logOf } = this.#options;
+    return new Map(subtopology.sources.map(({ topicName: name }) => [name, logOf(name).endOffset]));
+  }
+
   /** Returns one field of the last commit, for each source that has it. */
   #committed<F extends keyof MemoryCommit>(field: F): Map<string, NonNullable<MemoryCommit[F]>> {
     const entries = this.#options.subtopology.sources.flatMap(({ topicName }) => {
@@ -175,6 +182,10 @@ export class MemoryTask {
       writerStateOf: this.#options.writerStateOf,
       partitionCountOf: this.#options.partitionCountOf,
       readEnds: () => this.#ends.promise,
+      timeoutClock: this.#options.clock.of({
+        ends: () => this.#endOffsets,
+        onWoken: () => (this.#mustRun = true),
+      }),
       wallMs: driverWallMs,
       openTemporary: openInMemory,
       scanLimit: scenario.scanLimit,
@@ -206,10 +217,7 @@ export class MemoryTask {
    * own sources waits for the next call, so the input does not depend on when commits happen.
    */
   async *#drain(): AsyncGenerator<void, void> {
-    const endOffsets = new Map<string, number>();
-    for (const topic of this.#committedOffsets.keys()) {
-      endOffsets.set(topic, this.#options.logOf(topic).endOffset);
-    }
+    const endOffsets = this.#endOffsets;
     this.#ends.resolve(endOffsets);
     let task = this.#task ?? (await this.#open());
     for (;;) {

@@ -9,12 +9,13 @@ import {
 } from "../contracts/operator.ts";
 import type { Processor, ProcessorContext } from "../types/state.ts";
 import type { Meta } from "../types/stream.ts";
-import { checkedTime, checkSynchronous, requireKey } from "./checks.ts";
+import { checkedTime, checkSynchronous, formatValue, requireKey } from "./checks.ts";
 import { type Codec, stateKey } from "./codecs.ts";
 import { coverOf, withCover } from "./covers.ts";
 import { noHeaders } from "./headers.ts";
 import type { OperatorFactory } from "./stateless.ts";
 import type { KeyedStore } from "./tables.ts";
+import { clearTimeoutIn, setTimeoutIn, type Timeout } from "./timeouts.ts";
 import { WaitingRecords } from "./waiting-records.ts";
 
 export type AnyProcessor = Processor<unknown, unknown, unknown, unknown>;
@@ -31,7 +32,8 @@ export function runProcessor(
   return (context) => {
     const store = context.store(definition.name);
     const hasOnTimer = processor.onTimer !== undefined;
-    const scope = { context, store, values, hasOnTimer, untilMs: timersUntilMs() };
+    const hasOnTimeout = processor.onTimeout !== undefined;
+    const scope = { context, store, values, hasOnTimer, hasOnTimeout, untilMs: timersUntilMs() };
     const waiting = new WaitingRecords(store, keys, inputValues);
     const onRecord = (message: Message): void => {
       const { value, meta } = message;
@@ -50,8 +52,15 @@ export function runProcessor(
       using keyContext = new KeyContext(scope, call);
       checkSynchronous(processor.onTimer?.(keyContext), "onTimer");
     };
+    const onTimeout = ({ name, encodedKey, timeMs }: Timeout): void => {
+      const meta = { timeMs, headers: noHeaders };
+      const call = { keyed: keys.decode(encodedKey), encodedKey, meta, isTimer: false };
+      using keyContext = new KeyContext(scope, call);
+      checkSynchronous(processor.onTimeout?.(name, keyContext), "onTimeout");
+    };
     return {
       schedule: { delayMs: 0, onDue },
+      onTimeout: hasOnTimeout ? onTimeout : undefined,
       process(message) {
         requireKey(message);
         const { timeMs } = message.meta;
@@ -69,6 +78,7 @@ interface Scope {
   readonly store: Store;
   readonly values: Codec;
   readonly hasOnTimer: boolean;
+  readonly hasOnTimeout: boolean;
   /** A run fires all its timers at its end, so it must not set any that it has no input for. */
   readonly untilMs: number;
 }
@@ -128,6 +138,23 @@ class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposa
     this.#scope.store.delete(this.#timerKey(atMs));
   }
 
+  setTimeout(name: string, delayMs: number): void {
+    const { context, store, hasOnTimeout } = this.#scope;
+    if (!hasOnTimeout) throw new TypeError("Cannot set a timeout: the processor has no onTimeout.");
+    if (!(typeof delayMs === "number" && delayMs >= 0 && delayMs <= Number.MAX_SAFE_INTEGER)) {
+      throw new RangeError(
+        "The delay of a timeout must be a finite, non-negative number of milliseconds, " +
+          `got ${formatValue(delayMs)}.`,
+      );
+    }
+    const timeout = { ...this.#timeoutNamed(name), delayMs: Math.ceil(delayMs) };
+    setTimeoutIn(store, { ...timeout, timeMs: this.timeMs }, context.nowMs?.() ?? 0);
+  }
+
+  clearTimeout(name: string): void {
+    clearTimeoutIn(this.#scope.store, this.#timeoutNamed(name));
+  }
+
   emit(value: unknown): void {
     const { key, keyBytes } = this.#call.keyed;
     const { timeMs, headers } = this;
@@ -137,6 +164,14 @@ class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposa
 
   [Symbol.dispose](): void {
     this.#openScope = null;
+  }
+
+  #timeoutNamed(name: unknown): Pick<Timeout, "name" | "encodedKey"> {
+    const { encodedKey } = this.#call;
+    if (typeof name === "string" && name.isWellFormed()) return { name, encodedKey };
+    throw new TypeError(
+      `The name of a timeout must be a well-formed string, got ${formatValue(name)}.`,
+    );
   }
 
   #timerKey(atMs: number): string {

@@ -2,7 +2,7 @@ import { retry, sleep } from "@sordini/base";
 import { type Admin, type ListedOffset, SordiniError, type TopicPartition } from "@sordini/client";
 import { behindMsMin } from "../chains/follower.ts";
 import { sinkFieldOf } from "../contracts/chains.ts";
-import { decodeCommitMetadata } from "../contracts/commit-metadata.ts";
+import { type CommitMetadata, decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import type { Extents } from "../contracts/range.ts";
 import type { TaskOptions } from "../contracts/task.ts";
 import { type InstanceContext, throwIfFatal } from "./context.ts";
@@ -18,8 +18,8 @@ interface Parts {
 
 interface AwaitedInput {
   readonly topics: readonly string[];
-  /** If it is set, a commit counts only if its results for this topic have been written. */
-  readonly sink?: string;
+  /** Whether a commit says that the results of its records have been written. Default: all do. */
+  readonly counts?: (topic: string, metadata: CommitMetadata) => boolean;
   readonly keepWaiting?: () => boolean;
   readonly extents?: Extents | undefined;
 }
@@ -86,7 +86,7 @@ async function awaitWriters(
       try {
         await awaitProcessed({ ...context, app }, admin, {
           topics: inputs,
-          sink: topic,
+          counts: (_, { fields }) => sinkFieldOf(topic) in fields,
           keepWaiting,
         });
         break;
@@ -101,10 +101,10 @@ async function awaitWriters(
 }
 
 /** Resolves once the app has committed the records that the topics have now. */
-async function awaitProcessed(
+export async function awaitProcessed(
   { app, clock, timers, signal }: InstanceContext,
   admin: Admin,
-  { topics, sink, extents, keepWaiting = () => true }: AwaitedInput,
+  { topics, counts, extents, keepWaiting = () => true }: AwaitedInput,
 ): Promise<void> {
   let ends = withinExtents(await listEnds(admin, topics), extents);
   let listedAtMs = clock.monotonicMs();
@@ -119,8 +119,7 @@ async function awaitProcessed(
       listedAtMs = clock.monotonicMs();
     }
     const offsets = (await admin.listGroupOffsets(app)).filter(
-      ({ metadata }) =>
-        sink === undefined || sinkFieldOf(sink) in decodeCommitMetadata(metadata).fields,
+      ({ topic, metadata }) => counts?.(topic, decodeCommitMetadata(metadata)) ?? true,
     );
     const committed = new Map(offsets.map((each) => [idOf(each), each.offset]));
     ends = ends.filter((end) => (committed.get(idOf(end)) ?? 0) < (end.offset as number));

@@ -18,6 +18,7 @@ import { retryDelays } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { StartedPartitions } from "./started-partitions.ts";
 import { endsReaderOf, endsRereaderOf } from "./table-ends.ts";
+import { timeoutClockOf } from "./timeout-clock.ts";
 import type { TopicWatcher } from "./topic-watcher.ts";
 import type { PartLives } from "../contracts/parts.ts";
 import { replayOptionsOf, type ReplaySupport } from "./replays.ts";
@@ -300,6 +301,7 @@ export class TaskManager {
       registryAccess: { registry: this.#options.registry, retry: this.#retry.bind(this) },
       readEnds: endsReaderOf(this.#context, this.#options, partition),
       rereadEnds: endsRereaderOf(this.#context, this.#options, partition),
+      timeoutClock: timeoutClockOf(this.#context, this.#options, assignment),
       brokerMs: this.#options.brokerMs,
       lives: this.#options.lives,
       ...replayOptionsOf(this.#context, this.#options.replays, partition),

@@ -52,6 +52,11 @@ export class ChainNotes {
       .map(([topic, nodes]) => [sinkFieldOf(topic), nodes]);
   }
 
+  /** The largest event time that has counted in any source, or -1. */
+  get seenMs(): number {
+    return Math.max(...Array.from(this.#sources.values(), ({ seenMs }) => seenMs));
+  }
+
   onFinished({ origin, timeMs, isRefused, isOutlier }: Job): void {
     if (timeMs < 0 || isRefused || isOutlier || origin.kind !== "record") return;
     const own = this.#sources.get(origin.record.topic) as SourceNotes;

@@ -1,9 +1,16 @@
-import { parseScheduledKey, type ScheduledEntry, scheduledKeys } from "../contracts/operator.ts";
+import {
+  type KeyBounds,
+  parseScheduledKey,
+  type ScheduledEntry,
+  scheduledKeys,
+} from "../contracts/operator.ts";
 import { compareKeys } from "../contracts/store.ts";
 import type { BufferedStore } from "./buffered-store.ts";
 import { NearlySortedQueue } from "./nearly-sorted-queue.ts";
 
 export interface DueEntriesOptions {
+  /** Default: the keys that are due at an event time. */
+  readonly range?: KeyBounds;
   readonly delayMs: number;
   /** How many keys a scan reads. */
   readonly scanLimit: number;
@@ -25,8 +32,8 @@ interface Position {
   readonly id: string;
 }
 
-const start: Position = { key: scheduledKeys.from, atMs: 0, id: "" };
-const end: Position = { key: scheduledKeys.to, atMs: Number.POSITIVE_INFINITY, id: "" };
+const start: Position = { key: "", atMs: 0, id: "" };
+const end: Position = { key: "", atMs: Number.POSITIVE_INFINITY, id: "" };
 
 /**
  * Finds the due entries of a store in key order, with only the first keys in memory.
@@ -50,9 +57,13 @@ export class DueEntries {
     this.#store = store;
     this.#options = options;
     this.#trimAboveSize = 2 * options.keptKeys;
-    store.onNewKey = (key) => {
-      if (key.startsWith(scheduledKeys.from)) this.#addCandidate(key);
-    };
+    const { from } = options.range ?? scheduledKeys;
+    const { onNewKey } = store;
+    store.onNewKey = (key) => (key.startsWith(from) ? this.#addCandidate(key) : onNewKey?.(key));
+  }
+
+  get isScanning(): boolean {
+    return this.#isScanning;
   }
 
   /** The number of keys in memory. */
@@ -112,9 +123,10 @@ export class DueEntries {
   }
 
   async #scan(): Promise<void> {
-    const limit = this.#options.scanLimit;
+    const { scanLimit: limit, range = scheduledKeys } = this.#options;
+    const from = this.#scanFrom === start ? range.from : this.#scanFrom.key;
     this.#isScanning = true;
-    const page = await this.#store.scanCommitted({ from: this.#scanFrom.key, to: end.key, limit });
+    const page = await this.#store.scanCommitted({ from, to: range.to, limit });
     for (const [key] of page) this.#addCandidate(key);
     const lastKey = page[limit - 1]?.[0];
     this.#scanFrom = lastKey === undefined ? end : positionOf(`${lastKey}\0`);

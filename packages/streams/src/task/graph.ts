@@ -1,6 +1,7 @@
 import type { Message, Operator, Schedule, ScheduledEntry } from "../contracts/operator.ts";
 import type { InputRecord, PlanNode, SinkNode, SourceNode } from "../contracts/plan.ts";
 import { type KeyCheck, originIdOf } from "../contracts/task.ts";
+import type { Timeout } from "../operators/timeouts.ts";
 import type { BufferedStore } from "./buffered-store.ts";
 import { CallQueue } from "./call-queue.ts";
 import type { Executor } from "./executor.ts";
@@ -15,6 +16,7 @@ export interface GraphOptions {
   readonly keyCheck: KeyCheck | undefined;
   readonly partitionCount: number;
   readonly storeOf: (name: string) => BufferedStore;
+  readonly nowMs: () => number;
   readonly signal: AbortSignal;
   readonly onReady: () => void;
 }
@@ -24,6 +26,13 @@ export interface Graph {
   readonly sources: ReadonlyMap<SourceNode, Receiver>;
   /** Upstream nodes come first. */
   readonly schedules: readonly NodeSchedule[];
+  readonly timeouts: readonly NodeTimeouts[];
+}
+
+export interface NodeTimeouts {
+  readonly store: string;
+  readonly stage: number;
+  readonly onTimeout: (timeout: Timeout) => void;
 }
 
 export interface NodeSchedule {
@@ -42,6 +51,7 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
   const { stages, executor } = options;
   const sources = new Map<SourceNode, Receiver>();
   const schedules: NodeSchedule[] = [];
+  const timeouts: NodeTimeouts[] = [];
   const downstream = new Map(nodes.map((node) => [node, [] as Receiver[]]));
   const checkPartition = partitionCheckOf(nodes, options);
   // A node's downstream nodes must exist before it does.
@@ -58,11 +68,18 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
     const operator = withLateReceivers(lateReceiversOf(node, nodes, executor), (onLate) =>
       createOperator(node, { index, emit, onLate }, options),
     );
-    const { schedule } = operator;
+    const { schedule, onTimeout } = operator;
     if (node.kind === "operator" && node.store !== null && schedule !== undefined) {
-      const onDue = guardSchedule(schedule, node, executor);
+      const onDue = guarded((entry: ScheduledEntry) => schedule.onDue(entry), node, executor);
       const { delayMs, take } = schedule;
       schedules.unshift({ store: node.store, stage, delayMs, take, onDue });
+      if (onTimeout !== undefined) {
+        timeouts.unshift({
+          store: node.store,
+          stage,
+          onTimeout: guarded(onTimeout, node, executor),
+        });
+      }
     }
     for (const [position, input] of [...node.inputs.entries()].reverse()) {
       const receiver = guardInput(operator, { node, position }, executor);
@@ -71,7 +88,7 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
       downstream.get(input)?.unshift(delayed(fanOut(checked), stageCount, executor));
     }
   }
-  return { sources, schedules };
+  return { sources, schedules, timeouts };
 }
 
 function usesState(node: PlanNode): boolean {
@@ -176,13 +193,14 @@ function withLateReceivers(
 function createOperator(
   node: Exclude<PlanNode, SourceNode>,
   { index, emit, onLate }: { index: number; emit: Receiver; onLate: () => void },
-  { executor, storeOf, signal, onReady }: GraphOptions,
+  { executor, storeOf, nowMs, signal, onReady }: GraphOptions,
 ): Operator {
   switch (node.kind) {
     case "operator":
       return createRefusing(node, executor, {
         emit,
         store: storeOf,
+        nowMs,
         partitionTimeMs: () => executor.job.sourceTime?.timeMs,
         onResumed({ headers }) {
           executor.job.headers = headers;
@@ -232,10 +250,10 @@ function guardInput(
   };
 }
 
-function guardSchedule(schedule: Schedule, node: PlanNode, executor: Executor) {
-  return (entry: ScheduledEntry): void => {
+function guarded<Entry>(onDue: (entry: Entry) => void, node: PlanNode, executor: Executor) {
+  return (entry: Entry): void => {
     try {
-      schedule.onDue(entry);
+      onDue(entry);
     } catch (error) {
       executor.fail(node, error);
     }

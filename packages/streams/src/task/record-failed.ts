@@ -4,6 +4,7 @@ import { describeError } from "@sordini/model";
 import { parseScheduledKey } from "../contracts/operator.ts";
 import type { DeadLetter, Origin } from "../contracts/task.ts";
 import { RecordFailedError, StreamsError } from "../errors.ts";
+import { parseTimeout, startedTimeoutKeys } from "../operators/timeouts.ts";
 
 /** Returns the error with which a failure stops an app that has no dead-letter topic. */
 export function stoppingError(failure: DeadLetter, partition: number): StreamsError {
@@ -30,6 +31,10 @@ function describeOrigin(origin: Origin, partition: number): string {
   }
   const { atMs, id } = parseScheduledKey(origin.key);
   const where = `partition ${partition} of the store "${origin.store}"`;
+  if (origin.key.startsWith(startedTimeoutKeys.from)) {
+    const { name, encodedKey } = parseTimeout({ id, value: origin.value });
+    return `The timeout ${quoted(name)} of the key ${quoted(encodedKey)} in ${where}`;
+  }
   return `The timer or window ${quoted(id)} at time ${atMs} in ${where}`;
 }
 

@@ -14,7 +14,7 @@ import type { TimeAdvice } from "../contracts/time.ts";
 import { TaskTime, type WatermarkOf } from "./time/task-time.ts";
 import { BufferedStore, type Write } from "./buffered-store.ts";
 import { ChainNotes } from "./chain-notes.ts";
-import { DueEntries } from "./due-entries.ts";
+import { DueEntries, type DueEntriesOptions } from "./due-entries.ts";
 import { Executor } from "./executor.ts";
 import { buildGraph, type Graph, type NodeSchedule } from "./graph.ts";
 import { Input } from "./input.ts";
@@ -22,10 +22,18 @@ import type { Job, Receiver } from "./job.ts";
 import { NodeCounters } from "./node-counts.ts";
 import { stoppingError } from "./record-failed.ts";
 import { Results, sizeOfJob } from "./results.ts";
-import { JobQueue, type Destination, RecordFeed, type ScheduledStore, Stage } from "./stage.ts";
+import {
+  JobQueue,
+  type Destination,
+  type Feed,
+  RecordFeed,
+  type ScheduledStore,
+  Stage,
+} from "./stage.ts";
 import { assignStages, outputStage } from "./stages.ts";
 import { StoreSchemas } from "./store-schemas.ts";
 import { type LoadingFeed, TablesFirstFeed } from "./tables-first.ts";
+import { TimeoutFeed } from "./timeout-feed.ts";
 
 /** Creates a task that continues from its committed offsets and its hydrated stores. */
 export function createTask(options: TaskOptions): Task {
@@ -58,6 +66,7 @@ class StagedTask implements Task {
   readonly #queues: JobQueue[] = [];
   readonly #notes: ChainNotes;
   readonly #entries = new Map<BufferedStore, DueEntries>();
+  readonly #timeouts: TimeoutFeed[] = [];
   readonly #schemas: StoreSchemas;
   #time: TaskTime | null = null;
   readonly #counters: NodeCounters;
@@ -122,6 +131,7 @@ class StagedTask implements Task {
   run(stepsMax: number): RunResult {
     this.#executor.checkStores();
     if (!this.#schemas.select()) return "waiting";
+    for (const timeouts of this.#timeouts) timeouts.onRun();
     let steps = 0;
     while (steps < stepsMax && this.#step()) steps++;
     const hasWork = steps === stepsMax || this.#isWaiting();
@@ -163,6 +173,7 @@ class StagedTask implements Task {
       closings: this.#closings(),
       release: () => {
         for (const store of this.#stores.values()) store.release();
+        for (const timeouts of this.#timeouts) timeouts.onCommitted();
         this.#isReleased = true;
       },
     };
@@ -193,6 +204,7 @@ class StagedTask implements Task {
         (topic) => this.#options.writerStateOf?.(topic) === "unknown",
       ) ||
       this.#stages.some((stage) => stage.isScanning) ||
+      this.#timeouts.some((timeouts) => timeouts.isScanning) ||
       this.#queues.some((queue) => queue.jobs.length > 0)
     );
   }
@@ -263,6 +275,7 @@ class StagedTask implements Task {
       keyCheck: this.#options.keyCheck,
       partitionCount: this.#options.partitionCount,
       storeOf: (name) => required(this.#stores, name),
+      nowMs: () => this.#options.timeoutClock?.nowMs() ?? 0,
       signal: this.#closing.signal,
       onReady: this.#onReady,
     });
@@ -275,16 +288,52 @@ class StagedTask implements Task {
       schedules.filter((each) => each.stage === stage).map((each) => this.#schedule(each));
     const lastStage = Math.max(...subtopology.nodes.map((node) => outputStage(node, stages)));
     let destination: Destination = { isFull: false, push: (job) => this.#finish(job) };
+    const addStage = (stage: number, own: Feed): void => {
+      const feed = this.#withTimeouts(own, graph, stage);
+      this.#stages.push(new Stage({ executor, schedules: schedulesOf(stage), feed, destination }));
+    };
     for (let stage = lastStage; stage > 0; stage--) {
       const feed = new JobQueue(queueLengthOf(subtopology), executor);
-      this.#stages.push(new Stage({ executor, schedules: schedulesOf(stage), feed, destination }));
+      addStage(stage, feed);
       this.#queues.push(feed);
       destination = feed;
     }
     const feed = this.#withTablesFirst(
       this.#time?.feed ?? new RecordFeed([...this.#inputs.values()], graph.sources, executor),
     );
-    this.#stages.push(new Stage({ executor, schedules: schedulesOf(0), feed, destination }));
+    addStage(0, feed);
+  }
+
+  #withTimeouts(own: Feed, graph: Graph, stage: number): Feed {
+    const { timeoutClock: clock, rereadEnds } = this.#options;
+    if (clock === undefined) return own;
+    const nodes = graph.timeouts.filter((each) => each.stage === stage);
+    return nodes.reduce((feed, node): Feed => {
+      const timeouts = new TimeoutFeed({
+        node,
+        clock,
+        rereadEnds,
+        store: required(this.#stores, node.store),
+        executor: this.#executor,
+        entries: this.#entriesOptions(0),
+        hasFinished: (ends) => this.#hasFinished(ends),
+        eventTimeMs: () => Math.max(this.#notes.seenMs, this.#time?.feed.largestMs ?? -1),
+        signal: this.#closing.signal,
+      });
+      this.#timeouts.push(timeouts);
+      return { runNext: () => timeouts.runNext() ?? feed.runNext() };
+    }, own);
+  }
+
+  #hasFinished(ends: ReadonlyMap<string, number>): boolean {
+    for (const [topic, input] of this.#inputs) {
+      // This moves the input's position past transaction markers.
+      input.peek();
+      if (input.position < required(ends, topic)) return false;
+    }
+    const inFlight = this.#queues.flatMap((queue) => [...queue.jobs]);
+    const offsets = offsetsBefore(inFlight, this.#inputs);
+    return offsets.entries().every(([topic, offset]) => offset >= required(ends, topic));
   }
 
   #withTablesFirst(feed: LoadingFeed): LoadingFeed | TablesFirstFeed {
@@ -320,19 +369,26 @@ class StagedTask implements Task {
     });
   }
 
-  #entriesOf(store: BufferedStore, delayMs: number): DueEntries {
+  #entriesOptions(delayMs: number): DueEntriesOptions {
     const { scanLimit, partitionCount, subtopology } = this.#options;
     const share = Math.floor(keptKeysTotal / (partitionCount * subtopology.stores.length));
-    const entries: DueEntries = new DueEntries(store, {
+    return {
       delayMs,
       scanLimit: scanLimit ?? defaultScanLimit,
       keptKeys: scanLimit ?? Math.max(defaultScanLimit, share),
+      onReady: this.#onReady,
+      onError: this.#onError,
+    };
+  }
+
+  #entriesOf(store: BufferedStore, delayMs: number): DueEntries {
+    const entries: DueEntries = new DueEntries(store, {
+      ...this.#entriesOptions(delayMs),
       onReady: () => {
         // A commit must publish that the store holds nothing back, or what is due first.
         this.#hasWorked ||= entries.size === 0 || this.#dueMs < 0;
         this.#onReady();
       },
-      onError: this.#onError,
     });
     this.#entries.set(store, entries);
     return entries;

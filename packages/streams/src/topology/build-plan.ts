@@ -15,6 +15,7 @@ import { type AnySourceOptions, SourceBuilder } from "./sources.ts";
 import { splitIntoSubtopologies } from "./subtopologies.ts";
 import { TableBuilder } from "./table.ts";
 import { planTime } from "./time-plan.ts";
+import { planTimeouts } from "./timeouts.ts";
 import {
   checkFunction,
   checkInternalTopicLength,
@@ -46,6 +47,7 @@ export function buildPlan(
   if (!usesStreamTime) orderTableJoins(graph);
   const parts = planTableLoads(graph, splitIntoSubtopologies(graph, tableSources), latestJoins);
   const subtopologies = usesStreamTime ? parts : planTime(graph, parts);
+  planTimeouts(graph, subtopologies);
   addInputsToLayouts(graph);
   if (graph.originals.usesRegistry) {
     for (const part of subtopologies) Object.assign(part, { schemas: graph.originals });

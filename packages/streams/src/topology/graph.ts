@@ -61,6 +61,8 @@ export class Graph {
   readonly stores = new Map<string, StoreDefinition>();
   readonly originals = new OriginalValues();
   readonly tableJoins: TableJoinNode[] = [];
+  /** The processors that have `onTimeout`. */
+  readonly timeoutNodes = new Set<PlanNode>();
   /** In a run, the times for which each node must give results. */
   readonly spans = new Map<PlanNode, Span>();
   /** The codec of the values of each repartition topic, by its source. */

@@ -143,14 +143,17 @@ export class StreamBuilder {
     const spec = { operator: "process", name, contents, serde: options?.serde };
     const store = addKeyedStore(this.#outlet, spec, { entries: "state" });
     const { label, definition } = store;
-    const { onRecord, onTimer }: Partial<Record<keyof AnyProcessor, unknown>> = processor ?? {};
+    const { onRecord, onTimer, onTimeout }: Partial<Record<keyof AnyProcessor, unknown>> =
+      processor ?? {};
     checkFunction(onRecord, `The onRecord of ${label}`);
     if (onTimer !== undefined) checkFunction(onTimer, `The onTimer of ${label}`);
+    if (onTimeout !== undefined) checkFunction(onTimeout, `The onTimeout of ${label}`);
     const time = onTimer === undefined ? undefined : { spanMs: 0, needsOrder: true };
     const inputValues = valueCodecAfter(this.#outlet, options?.inputSerde, label);
     const timersUntilMs = (): number => timerLimitOf(outlet);
     const create = runProcessor(store, processor, { inputValues, timersUntilMs });
     const outlet = addOperator([this.#outlet], { label, store: definition, time, create });
+    if (onTimeout !== undefined) outlet.graph.timeoutNodes.add(outlet.node);
     routeLateRecords(outlet, [{ keys: store.keys, values: inputValues, topic: options?.late }]);
     return toStream(outlet);
   }

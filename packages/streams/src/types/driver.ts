@@ -4,7 +4,7 @@ import type { ProcessingOptions, RecordCounts } from "./app.ts";
 import type { Readers } from "./queries.ts";
 import type { KeyOf, TopologyDefinition } from "./topology.ts";
 
-/** The options of `testDriver`. It has no clock, so `advanceTime` takes the place of `idleMs`. */
+/** The options of `testDriver`. `advanceTime` takes the place of the clock and of `idleMs`. */
 export interface TestDriverOptions extends Pick<ProcessingOptions, "deadLetter"> {
   /** The partition count of all topics, or of each topic by name. Default: 1. */
   readonly partitions?: number | Readonly<Record<string, number>>;
@@ -63,7 +63,7 @@ export interface TestDriver<Tables> {
   read<const T extends Topic>(topic: T): TestRecord<KeyOf<T>, ReceivedValue<T>>[];
   /**
    * Advances the event time of windows, joins of two streams and timers, as `idleMs` does in an app
-   * without input.
+   * without input. It first advances the clock of the timeouts, which otherwise stands still.
    */
   advanceTime(byMs: number): Promise<void>;
   /** Discards all tasks and local stores, and hydrates them from the changelogs. */

@@ -37,7 +37,7 @@ export type StoredAs<T, More = unknown> = [T] extends [Storable<T>]
   ? [options?: { readonly serde?: Serde<T> } & More]
   : [optionsWithSerdeForClassInstances: { readonly serde: Serde<T> } & More];
 
-/** The callbacks of `Stream.process`. Both must be synchronous. */
+/** The callbacks of `Stream.process`. All must be synchronous. */
 export interface Processor<K, V, State, Out> {
   /** Called for each record that has a key. */
   readonly onRecord: (value: V, context: ProcessorContext<K, State, Out>) => void;
@@ -47,6 +47,12 @@ export interface Processor<K, V, State, Out> {
    * time of the timer.
    */
   readonly onTimer?: (context: ProcessorContext<K, State, Out>) => void;
+  /**
+   * Called exactly once for each timeout that is neither replaced nor cleared. The processor has
+   * then had every record that was written to its sources before the due time. `context.timeMs` is
+   * the task's event time, and not the clock's. A processor cannot also have `onTimer`. @beta
+   */
+  readonly onTimeout?: (name: string, context: ProcessorContext<K, State, Out>) => void;
 }
 
 /** The state and the timers of one key. It is valid only until the callback returns. */
@@ -55,13 +61,13 @@ export interface ProcessorContext<K, State, Out> {
   readonly key: K;
   /** The event time of the record or timer, in milliseconds since 1970. */
   readonly timeMs: number;
-  /** The headers of the record. A timer has none. */
+  /** The headers of the record. A timer or a timeout has none. */
   readonly headers: RecordHeaders;
   /** Returns a copy of the key's state. A change to it takes effect only through `set`. */
   get(): State | undefined;
   /** Replaces the key's state. It is kept until `delete` is called. */
   set(state: State): void;
-  /** Deletes the key's state, but not its timers. */
+  /** Deletes the key's state, but not its timers or timeouts. */
   delete(): void;
   /**
    * Sets a timer in event time. A key can have many timers, but only one for each time. In
@@ -70,6 +76,13 @@ export interface ProcessorContext<K, State, Out> {
   setTimer(atMs: number): void;
   /** Removes the key's timer for that time, if there is one. */
   cancelTimer(atMs: number): void;
+  /**
+   * Sets or replaces the key's timeout of this name. The delay runs by the clock, from the commit
+   * of this call. Throws if there is no `onTimeout`. @beta
+   */
+  setTimeout(name: string, delayMs: number): void;
+  /** Removes the key's timeout of this name, if there is one. @beta */
+  clearTimeout(name: string): void;
   /** Sends a value downstream, with this key, `timeMs` and `headers`. */
   emit(value: Out): void;
 }

@@ -50,7 +50,7 @@ export class BoundedTask implements Task {
       this.#open.set(topic, { nextOffset: from.offset, goal, isEndKnown: to !== null });
     }
     const own = { subtopology, offsets, times, endTimes, readEnds: undefined };
-    this.#task = createTask({ ...options, ...own });
+    this.#task = createTask({ ...options, ...own, timeoutClock: undefined });
     for (const topic of ranges.keys()) this.#task.advise(topic, neverWait);
     this.#endInputs();
     this.#watchEnds().catch((error: unknown) => this.#fail(error));

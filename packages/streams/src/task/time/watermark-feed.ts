@@ -60,6 +60,11 @@ export class WatermarkFeed implements Feed {
     this.#watermarks = committed.watermarks;
   }
 
+  /** No stage has seen a later watermark. */
+  get largestMs(): number {
+    return Math.max(...this.#watermarks);
+  }
+
   get isScanning(): boolean {
     return this.#sorters.some((sorter) => sorter.isScanning);
   }
