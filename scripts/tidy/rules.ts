@@ -391,7 +391,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   client: [
     ["integrations"],
     ["api"],
-    ["redrive", "queue"],
+    ["redrive", "queue", "requests"],
     ["run"],
     ["group"],
     ["transactions"],

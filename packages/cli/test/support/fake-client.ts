@@ -89,6 +89,10 @@ export class FakeClient implements ClientApi {
     throw new Error("The command line reaches queues only through the admin");
   }
 
+  request(): never {
+    throw new Error("The command line sends no commands");
+  }
+
   encode(): never {
     throw new Error("The command line encodes records itself");
   }

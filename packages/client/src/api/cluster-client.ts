@@ -36,6 +36,7 @@ import { type CodecContext, decodeRecord, encodeRecord } from "./record-codec.ts
 import { copyReaderOf } from "../consumer/redriven-copies.ts";
 import { RecordConsumer } from "./record-consumer.ts";
 import { createSchemaRegistry } from "../registry/schema-registry.ts";
+import { Requests } from "../requests/requests.ts";
 import { Deadline } from "../runtime/deadline.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { TransactionalRecordProducer } from "../transactions/producer.ts";
@@ -45,8 +46,8 @@ import {
   transactionalSettings,
 } from "../transactions/settings.ts";
 import type { Admin } from "../types/admin.ts";
-import type { ClientApi, ClientOptions } from "../types/client.ts";
-import type { Consumer, ConsumerOptions } from "../types/consumer.ts";
+import type { ClientApi, ClientOptions, RequestOptions } from "../types/client.ts";
+import type { Consumer, ConsumerOptions, RecordsOf } from "../types/consumer.ts";
 import type {
   CloseOptions,
   OutgoingRecord,
@@ -73,6 +74,8 @@ export class ClusterClient implements ClientApi {
   readonly #requestTimeoutMs: number;
   readonly #producers: ProducerPool;
   readonly #consumers = new Set<RecordConsumer>();
+  /** They outlast the other consumers in `close`, because a handler may wait for an answer. */
+  readonly #answerReaders = new Set<RecordConsumer>();
   readonly #queues: ClientQueues = { busy: new Set(), state: "open" };
   readonly #schedules = new BoundedMap<string, ScheduledRecords>(
     scheduledTopicsMax,
@@ -83,6 +86,7 @@ export class ClusterClient implements ClientApi {
   readonly #closed = new AbortController();
   #schemaRegistry: SchemaRegistry | null = null;
   #queueAdmin: Admin | null = null;
+  #requests: Requests | null = null;
   #isClosed = false;
 
   /**
@@ -145,6 +149,26 @@ export class ClusterClient implements ClientApi {
   }
 
   consumer(options: ConsumerOptions = {}): Consumer {
+    return this.#consumer(options, this.#consumers);
+  }
+
+  async request<const T extends Topic, const Answers extends Topic>(
+    commands: T,
+    record: RecordFor<T>,
+    options: RequestOptions<Answers>,
+  ): Promise<RecordsOf<Answers>> {
+    this.#throwIfClosed();
+    this.#requests ??= new Requests({
+      runtime: this.#runtime,
+      preparations: this.#preparations,
+      producer: this.producer(),
+      newConsumer: (given) => this.#consumer(given, this.#answerReaders),
+      encode: (topic, command, signal) => encodeRecord(topic, command, this.#codecContext(signal)),
+    });
+    return (await this.#requests.request(commands, record, options)) as RecordsOf<Answers>;
+  }
+
+  #consumer(options: ConsumerOptions, iterating: Set<RecordConsumer>): Consumer {
     this.#throwIfClosed();
     const settings = consumerSettings(options);
     return new RecordConsumer({
@@ -162,8 +186,9 @@ export class ClusterClient implements ClientApi {
       newProducer: (producerOptions) => this.producer(producerOptions),
       newTransactionalProducer: (producer) =>
         this.#transactionalProducer(producer, { tracesSends: false, tracesTransactions: true }),
-      iterating: this.#consumers,
-      throwIfClientClosed: () => this.#throwIfClosed(this.#isClosed),
+      iterating,
+      throwIfClientClosed: () =>
+        iterating === this.#consumers ? this.#throwIfClosed(this.#isClosed) : this.#throwIfClosed(),
     });
   }
 
@@ -223,10 +248,11 @@ export class ClusterClient implements ClientApi {
     // rest open.
     await this.#stopReading([...this.#consumers], timeoutMs);
     this.#queues.state = "closed";
+    this.#requests?.close();
     const flushMs = Math.min(timeoutMs, Math.max(Math.ceil(deadline.leftMs), finalFlushMs));
     deadline.cancel();
-    const senders = [...this.#queues.busy, this.#producers];
-    await Promise.allSettled(senders.map((sender) => sender.close({ timeoutMs: flushMs })));
+    const rest = [...this.#answerReaders, ...this.#queues.busy, this.#producers];
+    await Promise.allSettled(rest.map((each) => each.close({ timeoutMs: flushMs })));
     this.#closed.abort(new SordiniError("CLIENT_CLOSED", "The client is closed"));
     this.#connections.close();
   }

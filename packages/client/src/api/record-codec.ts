@@ -1,5 +1,4 @@
 // Implements `client.encode` and `client.decode` with the steps of a producer and of a consumer.
-import { utf8DecodeEscaped } from "@sordini/base";
 import type { RecordContent } from "@sordini/records";
 import type { Metadata } from "../cluster/metadata.ts";
 import { findPartitionCount } from "../cluster/partition-count.ts";
@@ -8,7 +7,7 @@ import { SerializationError } from "../errors.ts";
 import { checkSerdes } from "../options/options.ts";
 import type { Preparations } from "../preparation/preparations.ts";
 import type { PreparationWait } from "../preparation/prepared.ts";
-import { type AnyRecord, contentOf, copyOf, nameOf } from "../producer/content.ts";
+import { type AnyRecord, contentOf, copyOf, headerPairsOf, nameOf } from "../producer/content.ts";
 import {
   forwardedPartitionOf,
   hasSameKey,
@@ -89,12 +88,9 @@ function startWait(context: CodecContext): PreparationWait {
   return { ...context, wait, sinceMs: wait.sinceMs };
 }
 
-function fieldsOf({ key = null, value, headers = [] }: RecordContent) {
-  const pairs = headers.map((header): [string, Bytes | null] => [
-    typeof header.key === "string" ? header.key : utf8DecodeEscaped(header.key),
-    header.value,
-  ]);
-  return { key: toBuffer(key), value: toBuffer(value), headers: pairs };
+function fieldsOf(content: RecordContent) {
+  const { key = null, value } = content;
+  return { key: toBuffer(key), value: toBuffer(value), headers: headerPairsOf(content) };
 }
 
 /** Some database drivers take a Buffer, but no other Uint8Array. */

@@ -344,11 +344,11 @@ export class RecordConsumer implements Consumer, OffsetSource {
   #beginLoop(sources: readonly (Source | RegExp)[], options: IterationOptions): Running {
     checkOptionNames(options, {
       subject: "an iteration",
-      known: ["signal", "onProgress", "onMarker"],
+      known: ["signal", "onProgress", "onMarker", "onStarted"],
     });
     this.#throwIfBusy();
     const { group } = this.#context;
-    const { signal, onProgress, onMarker } = options;
+    const { signal, onProgress, onMarker, onStarted } = options;
     if (group !== null) {
       const subscription = new Subscription(sources);
       if (!group.allowsLoops) throw needsAutoCommitMs(group.group);
@@ -356,7 +356,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     }
     if (!sources.every(isNamed)) throw needsGroup("a RegExp");
     const warnOfMove = moveWarnings(this.#context.runtime);
-    const provider = new NamedPartitions({ ...this.#context, sources, warnOfMove });
+    const provider = new NamedPartitions({ ...this.#context, sources, warnOfMove, onStarted });
     const iteration = new Iteration({
       ...this.#context,
       provider,
@@ -373,7 +373,8 @@ export class RecordConsumer implements Consumer, OffsetSource {
   #join(
     config: Pick<
       MembershipOptions,
-      "group" | "subscription" | keyof IterationOptions | "isLoop" | "transactions" | "holdsKeys"
+      | Exclude<keyof IterationOptions, "onStarted">
+      | ("group" | "subscription" | "isLoop" | "transactions" | "holdsKeys")
     >,
   ) {
     // A membership that was aborted before joining may end after the next one has started.

@@ -15,6 +15,7 @@ export interface NamedPartitionsContext {
   readonly settings: ConsumerSettings;
   readonly sources: readonly Source[];
   readonly warnOfMove: WarnOfMove;
+  readonly onStarted: (() => void) | undefined;
 }
 
 /** Supplies the partitions of a consumer without a group, and follows changes to their topics. */
@@ -35,7 +36,7 @@ export class NamedPartitions implements PartitionProvider {
   }
 
   async start(iteration: Iteration): Promise<void> {
-    const { sources, settings, warnOfMove } = this.#context;
+    const { sources, settings, warnOfMove, onStarted } = this.#context;
     const { stopAtEnd, outOfRange } = settings;
     try {
       await iteration.withRequestContext(async (context) => {
@@ -52,6 +53,7 @@ export class NamedPartitions implements PartitionProvider {
           },
         });
       });
+      onStarted?.();
     } catch (error) {
       // Deliver the readable partitions before failing.
       const isLate = this.#pending.length > 0 && error instanceof SordiniError && error.retriable;

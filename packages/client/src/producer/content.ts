@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { type Clock, escapedBytesOf } from "@sordini/base";
+import { type Clock, escapedBytesOf, utf8DecodeEscaped } from "@sordini/base";
 import { jobHeaders, redriveMarkHeader } from "@sordini/model";
 import { serializingKey } from "@sordini/platform/key-scope";
 import type { RecordContent, RecordHeader } from "@sordini/records";
@@ -115,6 +115,21 @@ function checkOtherField(record: object, field: string, topic: string): void {
       : `Put your data into the field "value", as in { value: { ${field} } }`;
   const message = `Unknown record field ${formatValue(field)}${hint}. ${advice}`;
   throw new SerializationError(message, { topic });
+}
+
+/** Returns the headers of a serialized record in the form in which a record is sent. */
+export function headerPairsOf({ headers = [] }: RecordContent): [string, Bytes | null][] {
+  return headers.map(({ key, value }) => [
+    typeof key === "string" ? key : utf8DecodeEscaped(key),
+    value,
+  ]);
+}
+
+/** Returns the record with `header` instead of any of that name. Throws SerializationError. */
+export function withHeader(topic: Topic, record: AnyRecord, header: [string, string]): AnyRecord {
+  const given = contentOf(nameOf(topic), { value: null, headers: record?.headers });
+  const others = headerPairsOf(given).filter(([name]) => name !== header[0]);
+  return { ...record, headers: [...others, header] };
 }
 
 /** Copies a record that must wait, because the caller may reuse its buffers after `send`. */

@@ -24,6 +24,8 @@ export interface Runtime {
   readonly timers: Timers;
   /** Used for retry jitter and for choosing a sticky partition. */
   readonly rng: Rng;
+  /** Returns an id that no other process has, even with the same seed. Default: one from `rng`. */
+  readonly uniqueId?: () => string;
   readonly sockets: Sockets;
   /** The application's logger, if it has passed one. It never throws. */
   readonly log?: ClientLogger;

@@ -8,6 +8,7 @@ export function systemRuntime(options: NodeSocketsOptions): Runtime {
   return {
     ...realTime,
     rng: systemRng,
+    uniqueId: () => crypto.randomUUID(),
     sockets: nodeSockets(options),
     printWarning: (message) => console.warn(`sordini: ${message}`),
   };

@@ -1,5 +1,5 @@
 import type { Admin } from "./admin.ts";
-import type { Consumer, ConsumerOptions } from "./consumer.ts";
+import type { Consumer, ConsumerOptions, RecordsOf } from "./consumer.ts";
 import type { ClientLogger } from "./diagnostics.ts";
 import type {
   CloseOptions,
@@ -64,6 +64,16 @@ export interface ClientOptions {
   readonly logger?: ClientLogger | undefined;
 }
 
+/** Options for `client.request()`. */
+export interface RequestOptions<Answers extends Topic = Topic> {
+  /** The topic to which the responder writes. It must differ from the topic of the command. */
+  readonly answers: Answers;
+  /** How long the whole call may take, including the send. Default: 30 s. */
+  readonly timeoutMs?: number | undefined;
+  /** Makes the call reject with `signal.reason`. The command may still run. */
+  readonly signal?: AbortSignal | undefined;
+}
+
 /** The methods of `Client`. After `close`, those that create an object throw `CLIENT_CLOSED`. */
 export interface ClientApi extends AsyncDisposable {
   /** @internal Lets Streams warn through the logger of this client, or else on stderr. */
@@ -88,6 +98,23 @@ export interface ClientApi extends AsyncDisposable {
   consumer(options?: ConsumerOptions): Consumer;
   /** Opens a job queue on an existing topic. Throws like `consumer` for an invalid option. */
   queue<const T extends Topic>(topic: T, options?: QueueOptions): Queue<T>;
+  /**
+   * Sends a command with a new id in the header `sordini.request.id`, and resolves to the first
+   * committed record in `answers` that has this header. Streams passes headers on, and any other
+   * responder sends `headers: record.headers`. From its first call until `close`, the client reads
+   * every partition of `answers`. This is a preview.
+   *
+   * Rejects like `Producer.send` if the command is refused. Rejects with `TimeoutError` at the
+   * deadline, and with a consumer's error if `answers` cannot be read. The command may then still
+   * run, unless the message says that it was not sent.
+   *
+   * @example const { value } = await client.request(commands, { key, value: order }, { answers });
+   */
+  request<const T extends Topic, const Answers extends Topic>(
+    commands: T,
+    record: RecordToSend<T>,
+    options: RequestOptions<Answers>,
+  ): Promise<RecordsOf<Answers>>;
   /**
    * Returns a record as a producer would write it, with its schema ids, so that you can store it
    * and later call `producer.send(topic.name, encoded)`. Only the first call for a topic needs the
@@ -123,8 +150,8 @@ export interface ClientApi extends AsyncDisposable {
   /** Returns the cluster's schema registry. */
   schemaRegistry(): SchemaRegistry;
   /**
-   * Closes all consumers and queues, then all producers (which flush first) and connections.
-   * Rejects only for an invalid option.
+   * Closes all consumers and queues, then rejects the waiting `request` calls, and closes all
+   * producers (which flush first) and connections. Rejects only for an invalid option.
    */
   close(options?: CloseOptions): Promise<void>;
 }

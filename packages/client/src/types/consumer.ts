@@ -214,6 +214,12 @@ export interface IterationOptions {
    * @internal
    */
   readonly onMarker?: ((marker: TopicPartition & { readonly offset: number }) => void) | undefined;
+  /**
+   * Without a group, this is called once every partition has its start offset, so that no record
+   * that is written later is missed.
+   * @internal
+   */
+  readonly onStarted?: (() => void) | undefined;
 }
 
 /** @internal The argument of `IterationOptions.onProgress`. */

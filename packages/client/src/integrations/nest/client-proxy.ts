@@ -1,4 +1,4 @@
-import { randomUUID } from "node:crypto";
+import { randomInt, randomUUID } from "node:crypto";
 import { Logger } from "@nestjs/common";
 import {
   ClientProxy,
@@ -15,11 +15,14 @@ import type { Observable } from "rxjs";
 import {
   type Client,
   type ConsumedRecord,
+  type PartitionSource,
+  type Producer,
   SordiniError,
   TimeoutError,
   type Topic,
 } from "../../index.ts";
 import { checkNumbers } from "../../options/options.ts";
+import { ReplyReader } from "../../requests/reply-reader.ts";
 import { inSeconds } from "../../retries/waiting.ts";
 import { toMessage } from "./messages.ts";
 import {
@@ -28,7 +31,6 @@ import {
   type SordiniClientProxyOptions,
 } from "./options.ts";
 import { createProducer, ProducerAdapter } from "./producer-adapter.ts";
-import { ReplyReader } from "./reply-reader.ts";
 import { isTypedTopic, toTypedMessage } from "./typed-topics.ts";
 
 const replyTimeoutMsDefault = 300_000;
@@ -37,7 +39,7 @@ const replyTimeoutMsDefault = 300_000;
 interface Session {
   readonly client: Client;
   readonly producer: ProducerAdapter;
-  readonly replies: ReplyReader;
+  readonly replies: ReplyReader<PartitionSource>;
   /** Resolves once a broker has responded. Null before the first attempt and after a failed one. */
   reached: Promise<unknown> | null;
 }
@@ -224,11 +226,9 @@ export class SordiniClientProxy extends ClientProxy {
     return { ...message, headers };
   }
 
-  async #onReply(record: ConsumedRecord): Promise<void> {
-    const { topic, partition, headers } = record;
-    // `headers.get` would throw for the binary id of another client, such as Spring's.
-    const [id] = headers.getAll(KafkaHeaders.CORRELATION_ID);
-    const request = id && this.#requests.get(Buffer.from(id).toString());
+  async #onReply(id: string, record: ConsumedRecord): Promise<void> {
+    const { topic, partition } = record;
+    const request = this.#requests.get(id);
     if (!request) return;
     request.timer.refresh();
     try {
@@ -244,9 +244,10 @@ export class SordiniClientProxy extends ClientProxy {
     const client = createTransportClient(this.#options, "-client");
     const producer = createProducer(client, this.#options);
     const replies = new ReplyReader({
-      client,
-      producer,
-      onReply: (record) => this.#onReply(record),
+      newConsumer: (options) => client.consumer(options),
+      header: KafkaHeaders.CORRELATION_ID,
+      sourceOf: (topic) => chooseReplyPartition(client, producer, topic),
+      onReply: (id, record) => this.#onReply(id, record),
       onFailed: (topics, err) => {
         if (this.#session?.client !== client) return;
         for (const { replyTopic, callback } of this.#requests.values()) {
@@ -262,6 +263,18 @@ export class SordiniClientProxy extends ClientProxy {
     if (this.#session === null) throw closedError();
     return this.#session;
   }
+}
+
+/** A request names its reply partition, so a proxy reads only one, which it chooses at random. */
+async function chooseReplyPartition(
+  client: Client,
+  producer: Producer,
+  topic: string,
+): Promise<PartitionSource> {
+  await producer.ready(topic); // This creates a missing topic, and needs no permission to write.
+  const ends = await client.admin().listOffsets([topic], "latest");
+  const { partition, offset } = ends[randomInt(ends.length)] as (typeof ends)[number];
+  return { topic, partition, from: offset ?? "earliest" };
 }
 
 async function reach(client: Client): Promise<void> {
