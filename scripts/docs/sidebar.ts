@@ -27,6 +27,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Typed topics": "sdk/typed-topics",
       "Retries and dead letters": "sdk/dead-letters",
       "Webhooks in order": "sdk/webhooks",
+      "Commands and answers": "sdk/commands",
       "Exactly once": "exactly-once",
       "PostgreSQL and the outbox": "integrations/postgres",
       "Resume a browser's feed": "sdk/browser-feed",

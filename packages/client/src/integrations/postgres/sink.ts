@@ -13,6 +13,7 @@ import { rebuild } from "./rebuild.ts";
 import { storeUntilRefused } from "./refused-records.ts";
 import { findStarts } from "./starts.ts";
 import { StoredOffsets } from "./stored-offsets.ts";
+import { StoredWaits } from "./stored-waits.ts";
 import { OffsetsTable } from "./table.ts";
 import type { PostgresConnection, PostgresSink, PostgresSinkOptions } from "./types.ts";
 
@@ -33,17 +34,7 @@ export function postgresSink<Db extends PostgresConnection>(
 ): PostgresSink<Db> {
   checkSinkOptions(options);
   const { pool, from: _, outOfRange = refuseToSkip, ...consumerOptions } = options;
-  const table = new OffsetsTable(options.group);
-  const offsets = new StoredOffsets({
-    pool,
-    table,
-    group: options.group,
-    maxProcessingMs: options.maxProcessingMs ?? maxProcessingMsDefault,
-    hasCommits: options.autoCommitMs !== false,
-    lastRecords: new LastRecords(client, options.group, table),
-    listCommits: () => client.admin().listGroupOffsets(options.group),
-    findStarts: (query) => findStarts(client, options, query),
-  });
+  const { offsets, waits } = tableUsersOf(client, options);
   const consumer = client.consumer({
     ...consumerOptions,
     outOfRange,
@@ -51,9 +42,7 @@ export function postgresSink<Db extends PostgresConnection>(
   });
   const run: PostgresSink<Db>["run"] = async (topics, handler, runOptions) => {
     checkHandler(handler, 'run("orders", ({ records }, { db }) => { ... })');
-    // The pool replaces an idle connection that is lost, but without a listener the process ends.
-    const onIdleError = (err: Error): void =>
-      client.warnUser?.({ err }, `Lost an idle connection to PostgreSQL: ${err.message}`);
+    const onIdleError = idleErrorListener(client);
     pool.on("error", onIdleError);
     let failures = 0;
     const retryIfTransient = (err: unknown): never => {
@@ -72,6 +61,7 @@ export function postgresSink<Db extends PostgresConnection>(
             ),
           ).catch(retryIfTransient);
           failures = 0;
+          waits.wake();
           if (to !== null) await consumer.seek({ topic, partition, to });
         },
         runOptions,
@@ -82,6 +72,7 @@ export function postgresSink<Db extends PostgresConnection>(
   };
   return {
     run,
+    stored: (position, storedOptions) => waits.stored(position, storedOptions),
     rebuild: (topics, clear) =>
       rebuild(client, options, { topics, clear, openTable: () => offsets.openTable() }),
     close: (closeOptions) => consumer.close(closeOptions),
@@ -91,6 +82,34 @@ export function postgresSink<Db extends PostgresConnection>(
     resume: (partitions) => consumer.resume(partitions),
     [Symbol.asyncDispose]: () => consumer.close(),
   };
+}
+
+function tableUsersOf<Db extends PostgresConnection>(
+  client: ClientApi,
+  options: PostgresSinkOptions<Db>,
+): { offsets: StoredOffsets<Db>; waits: StoredWaits<Db> } {
+  const { pool, group, maxProcessingMs = maxProcessingMsDefault } = options;
+  const table = new OffsetsTable(group);
+  const lastRecords = new LastRecords(client, group, table);
+  const shared = { pool, table, group, maxProcessingMs, lastRecords };
+  const offsets = new StoredOffsets({
+    ...shared,
+    hasCommits: options.autoCommitMs !== false,
+    listCommits: () => client.admin().listGroupOffsets(group),
+    findStarts: (query) => findStarts(client, options, query),
+  });
+  const waits = new StoredWaits({
+    ...shared,
+    findTopicId: async (topic) => (await client.admin().describeTopics([topic]))[0]?.topicId ?? "",
+    onIdleError: idleErrorListener(client),
+  });
+  return { offsets, waits };
+}
+
+/** The pool replaces an idle connection that is lost, but without a listener the process ends. */
+function idleErrorListener(client: ClientApi): (err: Error) => void {
+  return (err) =>
+    client.warnUser?.({ err }, `Lost an idle connection to PostgreSQL: ${err.message}`);
 }
 
 function refuseToSkip(missing: PartitionPosition): never {

@@ -66,6 +66,14 @@ export class OffsetsTable {
     return null;
   }
 
+  /** Returns the group's rows for these topics. Unlike `open`, it never creates the table. */
+  async rowsIfAny(db: PostgresConnection, topics: string[]): Promise<(Row & { topic: string })[]> {
+    const exists = "SELECT WHERE to_regclass($1) IS NOT NULL";
+    if ((await db.query(exists, [this.name])).rows.length === 0) return [];
+    const text = `SELECT * FROM ${this.name} WHERE group_id = $1 AND topic = ANY($2)`;
+    return (await db.query(text, [this.#group, topics])).rows as (Row & { topic: string })[];
+  }
+
   async #showsGroup(db: PostgresConnection, { name }: FoundTable): Promise<boolean> {
     const { rows } = await db.query(`SELECT FROM ${name} WHERE group_id = $1`, [this.#group]);
     return rows.length > 0;

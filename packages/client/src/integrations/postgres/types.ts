@@ -6,6 +6,7 @@ import type {
   StartPosition,
 } from "../../types/consumer.ts";
 import type { BatchRunOptions, HandlerContext, PartitionRecords } from "../../types/group.ts";
+import type { RecordMetadata } from "../../types/producer.ts";
 import type { Topic } from "../../types/topic.ts";
 
 /** The part of a `PoolClient` of the `pg` package that the SDK uses. */
@@ -53,6 +54,14 @@ export interface PostgresHandlerContext<Db> extends HandlerContext {
   readonly db: Db;
 }
 
+/** Options for `PostgresSink.stored`. */
+export interface StoredOptions {
+  /** How long to wait. Default: 30 s. */
+  readonly timeoutMs?: number | undefined;
+  /** Makes the call reject with `signal.reason`. */
+  readonly signal?: AbortSignal | undefined;
+}
+
 /** A group member that keeps its offsets in PostgreSQL. Its other methods are a `Consumer`'s. */
 export interface PostgresSink<Db>
   extends AsyncDisposable,
@@ -77,6 +86,16 @@ export interface PostgresSink<Db>
     ) => unknown,
     options?: BatchRunOptions,
   ): Promise<void>;
+
+  /**
+   * Resolves once the sink's group has stored the record at this position, so that a later read
+   * from `pool` sees the handler's writes. Any instance may store it, and this one need not `run`.
+   * Rejects at the deadline with a `TimeoutError` that says how far the group is, and at once if
+   * the topic is missing or access is denied. This is a preview.
+   *
+   * @example await sink.stored(await producer.send("orders", order), { timeoutMs: 5_000 });
+   */
+  stored(position: RecordMetadata, options?: StoredOptions): Promise<void>;
 
   /**
    * Calls `clear`, and rewinds the topics' stored offsets in the same transaction. The next `run`

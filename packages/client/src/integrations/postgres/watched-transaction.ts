@@ -39,6 +39,15 @@ export async function watchedTransaction<Db extends PostgresConnection, T>(
   });
 }
 
+/** Like `watchedTransaction`, for quick reads. It takes no transaction id, as on a standby. */
+export async function watchedRead<Db extends PostgresConnection, T>(
+  options: WatchOptions<Db>,
+  work: (db: Db) => Promise<T>,
+): Promise<T> {
+  using watch = new Watch(options);
+  return await runTransaction(watch, work);
+}
+
 /** Watches the requests of one transaction, which starts with getting a connection. */
 class Watch<Db extends PostgresConnection> implements Connector<Db>, Disposable {
   /** Until this is set, no request has a reason to take long. */
