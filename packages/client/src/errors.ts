@@ -168,16 +168,19 @@ export class NonRetriableError extends Error {
 /**
  * Throw this from a handler to postpone its job, record or batch. That uses no attempt, and does
  * not call `onError`. Later records of the partition wait or, with `orderBy: "key"`, those of the
- * key. Kafka cannot delay a job, so there it makes `queue.run` reject.
+ * key. With `pause: true`, which is a preview, the whole worker or consumer also starts no handler
+ * for that time. Kafka cannot delay a job, so there `queue.run` rejects unless `pause` is true.
  *
- * @example throw new RetryAfter(30_000, { cause });
+ * @example throw new RetryAfter(30_000, { pause: true, cause });
  */
 export class RetryAfter extends Error {
   override readonly name: string = "RetryAfter";
   readonly delayMs: number;
+  /** Whether the whole worker or consumer waits. Of several pauses, the latest end counts. */
+  readonly pause: boolean;
 
   /** Throws `INVALID_CONFIG` unless the delay is between 0 and 12 hours. */
-  constructor(delayMs: number, options?: { readonly cause?: unknown }) {
+  constructor(delayMs: number, options?: { readonly cause?: unknown; readonly pause?: boolean }) {
     super(`The handler requested a retry after ${delayMs} ms`, options);
     if (!(typeof delayMs === "number" && delayMs >= 0 && delayMs <= retryDelayMsMax)) {
       const actual = typeof delayMs === "number" ? delayMs : `a value of type ${typeof delayMs}`;
@@ -185,6 +188,11 @@ export class RetryAfter extends Error {
       throw new SordiniError("INVALID_CONFIG", message);
     }
     this.delayMs = Math.ceil(delayMs);
+    this.pause = options?.pause ?? false;
+    if (typeof this.pause !== "boolean") {
+      const message = `pause must be true or false, got a value of type ${typeof this.pause}`;
+      throw new SordiniError("INVALID_CONFIG", message);
+    }
   }
 }
 

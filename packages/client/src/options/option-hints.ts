@@ -29,7 +29,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   timestampMs: ["timestamp", "time"],
   delayMs: ["delay", "DelaySeconds"],
   id: ["jobId"],
-  rateLimit: ["limiter"],
+  totalRateLimit: ["limiter"],
   validateOnly: ["dryRun"],
 };
 

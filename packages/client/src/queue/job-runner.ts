@@ -12,10 +12,10 @@ import { readAcquired } from "./acquired-records.ts";
 import { Attempt } from "./attempt.ts";
 import { FailedJobs, type FailedJobsOptions } from "./failed-jobs.ts";
 import { Isolation } from "./isolation.ts";
-import { refuseNull } from "./job.ts";
+import { FetchedJob, refuseNull } from "./job.ts";
 import { type Lock, type Outcome, outcomes } from "./locks.ts";
 import { OverdueTicks } from "./overdue-ticks.ts";
-import { RateLimiter } from "./rate-limiter.ts";
+import { StartLimits } from "./start-limits.ts";
 
 export interface JobRunnerOptions extends FailedJobsOptions {
   readonly handler: Handler<FetchedRecord>;
@@ -51,7 +51,7 @@ export class JobRunner {
   readonly #ticks = new OverdueTicks();
   readonly #changes = new Notifier();
   readonly #dispatcher: Dispatcher<Attempt>;
-  readonly #limiter: RateLimiter | undefined;
+  readonly limits: StartLimits;
   readonly isolation: Isolation;
   /** Measures `maxProcessingMs`, so that a job does not time out while another blocks the loop. */
   readonly #runningClock: RunningClock;
@@ -63,6 +63,7 @@ export class JobRunner {
    */
   #fetchLimit = Infinity;
   #startsJobs = true;
+  #isStopping = false;
 
   constructor(options: JobRunnerOptions) {
     this.#options = options;
@@ -72,16 +73,16 @@ export class JobRunner {
       maxDecompressedBytes: recordBatchBytesMax,
     });
     const { runtime } = options.context;
-    const { rateLimit, maxProcessingMs: timeoutMs } = options.settings;
+    const { maxProcessingMs: timeoutMs } = options.settings;
     const onChange = (): void => {
       this.#changes.notify();
       options.onChange();
     };
-    this.#limiter = rateLimit && new RateLimiter(runtime, rateLimit, onChange);
+    this.limits = new StartLimits(runtime, options.settings, onChange);
     this.#runningClock = new RunningClock(runtime.clock, { timeoutMs, tickMs });
     this.isolation = new Isolation({
       clock: runtime.clock,
-      canStart: () => this.#active.size === 0 && this.#limiter?.available !== 0,
+      canStart: () => this.#active.size === 0 && this.limits.upcoming > 0,
       isQuiet: () => this.size === 0 && options.isQuiet(),
       onChange,
     });
@@ -103,7 +104,7 @@ export class JobRunner {
     return size;
   }
 
-  /** The number of jobs to fetch, all of which could start at once. It can be negative. */
+  /** The number of jobs to fetch, all of which could start soon. It can be negative. */
   get demand(): number {
     return Math.min(this.#startable, this.#fetchLimit) - (this.size - this.#active.size);
   }
@@ -112,13 +113,14 @@ export class JobRunner {
   get isStarting(): boolean {
     const next = this.#waiting.first;
     if (next === undefined || this.#startable < this.#waiting.length) return false;
+    if (this.limits.available < this.#waiting.length) return false;
     return this.#options.context.runtime.clock.monotonicMs() - next.sinceMs < surplusWaitMs;
   }
 
   get #startable(): number {
     if (this.isolation.isPaused) return 0;
     const freeSlots = this.#options.settings.concurrency - this.#dispatcher.running;
-    return Math.min(freeSlots, this.#limiter?.available ?? Infinity);
+    return Math.min(freeSlots, this.limits.upcoming);
   }
 
   /** Decodes the records acquired from one partition, and queues their jobs. Never rejects. */
@@ -170,6 +172,7 @@ export class JobRunner {
       attempt.abort(error);
       void this.#fail(attempt, error);
     }
+    if (this.#isStopping && this.limits.pause.isActive) this.#stopStarting();
     const freeSlots = this.#startable;
     for (const attempt of this.#waiting.drain()) {
       const hasSlot = this.#waiting.length < freeSlots;
@@ -200,8 +203,12 @@ export class JobRunner {
     }
   }
 
-  /** Starts no more jobs, except on Kafka, where an acquired job has used an attempt already. */
+  /**
+   * Starts no more jobs. On Kafka, an acquired job has used an attempt already, so it still starts
+   * unless it would have to wait for a pause.
+   */
   stop(): void {
+    this.#isStopping = true;
     if (this.#options.policy.isSordini) this.#stopStarting();
   }
 
@@ -218,7 +225,7 @@ export class JobRunner {
 
   #stopStarting(): void {
     this.#startsJobs = false;
-    this.#limiter?.close();
+    this.limits.close();
     this.isolation.stop();
     for (const lock of [...this.#reading].flat()) lock.owner.settle(lock, outcomes.unstarted);
     this.#changes.notify();
@@ -234,7 +241,7 @@ export class JobRunner {
   }
 
   #take(): Attempt | null {
-    if (this.#limiter?.available === 0) return null;
+    if (!this.limits.check()) return null;
     if (this.isolation.isPaused) return this.isolation.take();
     for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
       if (this.#waiting.length === 0) this.#options.onChange();
@@ -248,7 +255,7 @@ export class JobRunner {
     const { context, settings, policy, handler } = this.#options;
     const { record, lock } = attempt;
     this.#active.add(attempt);
-    this.#limiter?.take();
+    this.limits.take();
     attempt.state = "running";
     attempt.sinceMs = this.#runningClock.nowMs();
     try {
@@ -263,7 +270,11 @@ export class JobRunner {
       await result;
       if (!attempt.isInterrupted) this.#end(attempt, outcomes.accept);
     } catch (error) {
-      if (attempt.state === "running" && !attempt.isInterrupted) await this.#fail(attempt, error);
+      const pauses = this.limits.pause.obey(error);
+      if (attempt.state === "running" && !attempt.isInterrupted) {
+        if (pauses && !policy.isSordini) this.#keep(attempt);
+        else await this.#fail(attempt, error);
+      }
     }
     if (attempt.state === "running") this.#end(attempt, outcomes.unstarted);
     if (this.#active.size === 0) return;
@@ -271,6 +282,17 @@ export class JobRunner {
     const blockedMs = nowMs - this.#tickedMs;
     // The estimate allows each of the other jobs to block for twice as long.
     if (blockedMs >= 2 * tickMs) this.#options.onBlocked(nowMs, 2 * blockedMs * this.#active.size);
+  }
+
+  /** Kafka would count a release as an attempt, so the job waits here, and its lock is renewed. */
+  #keep(attempt: Attempt): void {
+    if (!this.#startsJobs) return;
+    const nowMs = this.#options.context.runtime.clock.monotonicMs();
+    // The handler may have changed the decoded values.
+    this.#waiting.push(new Attempt(attempt.lock, FetchedJob.reread(attempt.record), nowMs));
+    attempt.state = "ended";
+    this.#active.delete(attempt);
+    this.#dispatcher.freeSlot();
   }
 
   async #fail(attempt: Attempt, error: unknown): Promise<void> {

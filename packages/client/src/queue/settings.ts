@@ -35,6 +35,7 @@ export interface WorkerSettings extends RunSettings {
   /** The policy as the application gave it. On Kafka, only the defaults may be adapted. */
   readonly retry: QueueRunOptions["retry"];
   readonly rateLimit: QueueRunOptions["rateLimit"];
+  readonly totalRateLimit: QueueRunOptions["totalRateLimit"];
 }
 
 /** Validates the options of `queue.run` and applies defaults. Throws INVALID_CONFIG. */
@@ -42,6 +43,7 @@ export function workerSettings(options: QueueRunOptions): WorkerSettings {
   const known = [
     "concurrency",
     "rateLimit",
+    "totalRateLimit",
     "retry",
     "deadLetter",
     "maxProcessingMs",
@@ -49,12 +51,18 @@ export function workerSettings(options: QueueRunOptions): WorkerSettings {
     "signal",
   ];
   checkOptionNames(options, { subject: "a queue's run", known });
-  const { maxProcessingMs = maxProcessingMsDefault, rateLimit, ...shared } = options;
-  if (rateLimit !== undefined) {
+  const {
+    maxProcessingMs = maxProcessingMsDefault,
+    rateLimit,
+    totalRateLimit,
+    ...shared
+  } = options;
+  for (const [subject, limit] of Object.entries({ rateLimit, totalRateLimit })) {
+    if (limit === undefined) continue;
     const fields = ["max", "durationMs"];
-    checkOptionNames(rateLimit, { subject: "rateLimit", known: fields, required: fields });
-    checkNumbers(rateLimit, { max: 1, durationMs: 1 });
-    checkTypes(rateLimit, { durationMs: is.between(1, rateDurationMsMax) });
+    checkOptionNames(limit, { subject, known: fields, required: fields });
+    checkNumbers(limit, { max: 1, durationMs: 1 });
+    checkTypes(limit, { durationMs: is.between(1, rateDurationMsMax) });
   }
   checkNumbers({ maxProcessingMs }, { maxProcessingMs: 1 });
   const settings = runSettings(shared, { attempts: attemptsDefault, backoffMs: backoffMsDefault });
@@ -62,7 +70,7 @@ export function workerSettings(options: QueueRunOptions): WorkerSettings {
     { attempts: settings.attempts, backoffMs: settings.backoffMsMax },
     { attempts: is.between(1, attemptsMax), backoffMs: is.between(0, retryDelayMsMax) },
   );
-  return { ...settings, maxProcessingMs, rateLimit, retry: options.retry };
+  return { ...settings, maxProcessingMs, rateLimit, totalRateLimit, retry: options.retry };
 }
 
 /** Validates the arguments of `client.queue`. Throws INVALID_CONFIG or INVALID_GROUP_ID. */

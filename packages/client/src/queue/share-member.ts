@@ -8,6 +8,7 @@ import { leaveWaitMs } from "../limits.ts";
 import { Wait } from "../retries/wait-reporter.ts";
 import { abortable, pause } from "../retries/waiting.ts";
 import type { QueueContext } from "./context.ts";
+import { type MemberList, memberListIntervalMs, type RateShare } from "./rate-share.ts";
 import { probeContact } from "../retries/probe.ts";
 import type { Probe } from "../types/probe.ts";
 
@@ -41,8 +42,11 @@ export class ShareMember {
     return probeContact(this.#context.runtime.clock.monotonicMs() - this.#heartbeatAtMs, this.wait);
   }
 
-  /** Sends heartbeats until the signal is aborted or an error is final. Then leaves and rejects. */
-  async run(signal: AbortSignal, onHeartbeat: () => void): Promise<void> {
+  /**
+   * Sends heartbeats, and tells `share` of the members, until the signal is aborted or an error is
+   * final. Then leaves and rejects.
+   */
+  async run(signal: AbortSignal, onHeartbeat: () => void, share?: RateShare): Promise<void> {
     const { runtime, brokers } = this.#context;
     const backoff = new Backoff(runtime, signal);
     try {
@@ -50,8 +54,15 @@ export class ShareMember {
         try {
           const intervalMs = await abortable(this.#heartbeat(signal), signal);
           onHeartbeat();
-          backoff.reset();
-          await pause(runtime, this.hasJoined ? intervalMs : unassignedPollMs, signal);
+          const nextMs =
+            runtime.clock.monotonicMs() + (this.hasJoined ? intervalMs : unassignedPollMs);
+          do {
+            share?.update(await abortable(this.#listMembers(), signal));
+            this.wait = null;
+            backoff.reset();
+            const leftMs = Math.max(0, Math.ceil(nextMs - runtime.clock.monotonicMs()));
+            await pause(runtime, share ? Math.min(leftMs, memberListIntervalMs) : leftMs, signal);
+          } while (share !== undefined && runtime.clock.monotonicMs() < nextMs);
         } catch (error) {
           if (signal.aborted || !(error instanceof SordiniError)) throw error;
           if (this.#epoch > 0 && rejoinErrors.has(error.code)) this.#epoch = 0;
@@ -90,9 +101,23 @@ export class ShareMember {
     }
     this.#epoch = memberEpoch;
     this.#heartbeatAtMs = runtime.clock.monotonicMs() + heartbeatIntervalMs;
-    this.wait = null;
     this.hasJoined ||= (assignment?.topicPartitions.length ?? 0) > 0;
     return heartbeatIntervalMs;
+  }
+
+  /** Lists the members of this queue. The group may also have members for other topics. */
+  async #listMembers(): Promise<MemberList> {
+    const { runtime, group, topic } = this.#context;
+    const requestedMs = runtime.clock.wallMs();
+    const channel = this.#channel as CoordinatorChannel;
+    const body = { groupIds: [group], includeAuthorizedOperations: false };
+    const [found] = (await channel.send(apis.shareGroupDescribe, body)).groups;
+    if (found !== undefined) throwIfError(found);
+    const ids = (found?.members ?? [])
+      .filter(({ subscribedTopicNames }) => subscribedTopicNames.includes(topic.name))
+      .map(({ memberId }) => memberId);
+    const index = ids.sort().indexOf(this.id);
+    return { epoch: found?.groupEpoch ?? -1, count: ids.length, index, requestedMs };
   }
 
   async #leave(): Promise<void> {

@@ -101,7 +101,8 @@ class Worker {
       this.#jobs.stop();
       this.#wake();
     });
-    const loops = [this.#member.run(signal, this.#route), this.#watchTopic(signal)].map((loop) =>
+    const heartbeats = this.#member.run(signal, this.#route, this.#jobs.limits.share);
+    const loops = [heartbeats, this.#watchTopic(signal)].map((loop) =>
       loop.catch((error: unknown) => {
         if (!signal.aborted) shutdown.fail(error);
       }),

@@ -93,6 +93,15 @@ export interface QueueRunOptions {
    */
   readonly rateLimit?: RateLimit | undefined;
   /**
+   * Limits how often all workers of the queue together start a job, also while workers come and go.
+   * Give each the same value, and keep their clocks synchronized. The workers take turns, and the
+   * starts are evenly spaced, at 93% of the limit. The first job waits for about two seconds, and
+   * then for up to one such space. Default: no limit.
+   *
+   * @beta
+   */
+  readonly totalRateLimit?: RateLimit | undefined;
+  /**
    * How to retry a failed job. A job that waits for its retry holds neither a slot nor a lock.
    * `attempts` is at most 1,000, and a backoff at most 12 hours. Default: 5 attempts, with a
    * backoff of [2_000, 60_000]. Kafka retries at once, so there `backoffMs` must be omitted or 0.

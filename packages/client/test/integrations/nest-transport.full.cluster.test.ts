@@ -1,8 +1,13 @@
-import { EventPattern, type KafkaContext, MessagePattern } from "@nestjs/microservices";
+import {
+  EventPattern,
+  type KafkaContext,
+  KafkaRetriableException,
+  MessagePattern,
+} from "@nestjs/microservices";
 import { startRegistry } from "@sordini/compat/test-cluster";
 import { concat, NEVER, of, Subject } from "rxjs";
 import { expect, onTestFinished, test } from "vitest";
-import { json, TimeoutError } from "../../src/index.ts";
+import { json, RetryAfter, TimeoutError } from "../../src/index.ts";
 import { SordiniClientProxy, SordiniServer } from "../../src/integrations/nestjs.ts";
 import { avro } from "../../src/serdes/avro.ts";
 import { controller, emit, request, useNestApps } from "./nest-apps.ts";
@@ -133,6 +138,28 @@ test("a handler can pause its topic and commit through its context", async () =>
   contexts[0]?.getConsumer().resume([{ topic }]);
   await expect.poll(() => committed(topic)).toBe(1);
 });
+
+test.each([EventPattern, MessagePattern])(
+  "a RetryAfter pauses all handlers (%#)",
+  async (pattern) => {
+    const topic = pattern === EventPattern ? "limited-event" : "limited-request";
+    const calls: number[] = [];
+    const limited = controller([pattern(topic)], () => {
+      if (calls.push(performance.now()) > 1) return "done";
+      throw new KafkaRetriableException(new RetryAfter(500, { pause: true }));
+    });
+    const other = controller([MessagePattern(`${topic}-other`)], () => ({ ms: performance.now() }));
+    await sordiniServer(topic, [limited, other], { run: { retry: { attempts: 1 } } });
+    const proxy = sordiniProxy();
+    await request(proxy, `${topic}-other`);
+    const sent = pattern === EventPattern ? emit(proxy, topic, "x") : request(proxy, topic);
+    await expect.poll(() => calls).not.toEqual([]);
+    const [reply] = (await request(proxy, `${topic}-other`)) as [{ ms: number }];
+    expect(reply.ms - calls[0]!).toBeGreaterThanOrEqual(500);
+    await sent;
+    await expect.poll(() => calls).toHaveLength(2);
+  },
+);
 
 test("an event's last failure makes a dead letter, or else stops the consumer", async () => {
   await createTopics(["bad", "dead"]);

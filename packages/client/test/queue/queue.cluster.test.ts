@@ -32,6 +32,7 @@ test("invalid options are refused", async () => {
   expect(() => client.queue("t", { group: "" })).toThrow(/group/);
   expect(() => client.queue(5 as never, { group: "g" })).toThrow(/topic/);
   expect(() => new RetryAfter(-1)).toThrow(/delayMs/);
+  expect(() => new RetryAfter(1, { pause: 5 as never })).toThrow(/pause must be true or false/);
   const jobs = client.queue("t", { group: "g" });
   const job = { value: "x" };
   await expect(jobs.add("email" as never, { to: "a" } as never)).rejects.toThrow(/no name/);
@@ -42,6 +43,8 @@ test("invalid options are refused", async () => {
   await expect(jobs.run(() => {}, { retry: { attempts: Infinity } })).rejects.toThrow(/1000/);
   const rateLimit = { max: 10, duration: 1_000 } as never;
   await expect(jobs.run(() => {}, { rateLimit })).rejects.toThrow(/durationMs/);
+  const totalRateLimit = { max: 0, durationMs: 1_000 };
+  await expect(jobs.run(() => {}, { totalRateLimit })).rejects.toThrow(/max/);
   await jobs.close();
   await expect(jobs.add(job)).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
 });

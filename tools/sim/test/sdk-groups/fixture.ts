@@ -98,10 +98,14 @@ export class GroupFixture {
   }
 
   get coordinator() {
+    return this.coordinatorOf(group);
+  }
+
+  coordinatorOf(groupId: string) {
     const { cluster } = this.small;
     const partitions = topicByName(cluster.image, offsetsTopic)?.partitions;
     return cluster.node(
-      partitions?.get(coordinatorPartitionOf(group, partitions.size))?.leader ?? -1,
+      partitions?.get(coordinatorPartitionOf(groupId, partitions.size))?.leader ?? -1,
     );
   }
 

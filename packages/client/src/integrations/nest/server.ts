@@ -1,5 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type KafkaStatus, ServerKafka, type WritePacket } from "@nestjs/microservices";
+import {
+  type KafkaStatus,
+  RpcException,
+  ServerKafka,
+  type WritePacket,
+} from "@nestjs/microservices";
 import type * as kafkajs from "@nestjs/microservices/external/kafka.interface.js";
 import type { Observable, Subscription } from "rxjs";
 import { isLiveTopic, onStartsCommitted } from "../../group/settings.ts";
@@ -7,6 +12,7 @@ import {
   type Client,
   type ConsumedRecord,
   type Consumer,
+  RetryAfter,
   SordiniError,
   type TopicDefinition,
 } from "../../index.ts";
@@ -190,7 +196,13 @@ export class SordiniServer extends ServerKafka {
     const payload = { topic, partition, message: toMessage(record), heartbeat: async () => {} };
     // The record is decoded here because Nest would skip it if its parser threw.
     this.#parser.decoded.set(payload.message, this.#decode(record));
-    await this.handleMessage(payload as kafkajs.EachMessagePayload);
+    try {
+      await this.handleMessage(payload as kafkajs.EachMessagePayload);
+    } catch (error) {
+      // Nest's filters replace a bare `RetryAfter`, but pass on a `KafkaRetriableException`.
+      const held = error instanceof RpcException && RpcException.prototype.getError.call(error);
+      throw held instanceof RetryAfter ? held : error;
+    }
   }
 
   #decode(record: ConsumedRecord): object {

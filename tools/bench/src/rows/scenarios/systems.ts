@@ -54,10 +54,11 @@ async function openSordini(bootstrap: string, settings: QueueSettings): Promise<
     repeat: (value, cron) => queue.repeat({ value }, { id: repeatingId, cron }),
     stopRepeating: () => queue.cancel(repeatingId),
     run(handler, { concurrency, startsPerSecond: max }) {
-      const limit = max === undefined ? {} : { rateLimit: { max, durationMs: 1_000 } };
+      const limit = max === undefined ? {} : { totalRateLimit: { max, durationMs: 1_000 } };
       return queue.run(
         async ({ value }) => {
-          if ((await handler(value)) === "postpone") throw new RetryAfter(postponeMs);
+          if ((await handler(value)) === "postpone")
+            throw new RetryAfter(postponeMs, { pause: true });
         },
         { concurrency, retry: { attempts, backoffMs }, ...limit },
       );

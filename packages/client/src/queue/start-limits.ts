@@ -1,0 +1,60 @@
+import { HandlerPause } from "../run/handler-pause.ts";
+import type { Runtime } from "../runtime/runtime.ts";
+import { RateLimiter } from "./rate-limiter.ts";
+import { RateShare } from "./rate-share.ts";
+import type { WorkerSettings } from "./settings.ts";
+
+/** A job is fetched this long before its permit, which could expire during a fetch. */
+const fetchAheadMs = 500;
+
+/** Combines what can keep a worker with a free slot from starting a job. */
+export class StartLimits {
+  readonly pause: HandlerPause;
+  readonly share: RateShare | undefined;
+  readonly #limiter: RateLimiter | undefined;
+
+  constructor(runtime: Runtime, settings: WorkerSettings, onAvailable: () => void) {
+    const { rateLimit, totalRateLimit } = settings;
+    this.pause = new HandlerPause(runtime, onAvailable);
+    this.share = totalRateLimit && new RateShare(runtime, totalRateLimit, onAvailable);
+    this.#limiter = rateLimit && new RateLimiter(runtime, rateLimit, onAvailable);
+  }
+
+  /** The number of jobs that may start now. */
+  get available(): number {
+    return this.#within(0);
+  }
+
+  /** The number of jobs that may start now, or so soon that the worker should have them. */
+  get upcoming(): number {
+    return this.#within(fetchAheadMs);
+  }
+
+  /** Returns whether a job may start now. If not, `onAvailable` is called when that may change. */
+  check(): boolean {
+    if (this.available > 0) return true;
+    if (this.#allowedAlone > 0) this.share?.wakeAtNext();
+    return false;
+  }
+
+  /** Counts a start. Requires that `check` has just allowed it. */
+  take(): void {
+    this.#limiter?.take();
+    this.share?.take();
+  }
+
+  close(): void {
+    this.pause.close();
+    this.share?.close();
+    this.#limiter?.close();
+  }
+
+  #within(aheadMs: number): number {
+    return Math.min(this.#allowedAlone, this.share?.available(aheadMs) ?? Infinity);
+  }
+
+  /** The number of jobs that could start without the queue's limit. */
+  get #allowedAlone(): number {
+    return this.pause.isActive ? 0 : (this.#limiter?.available ?? Infinity);
+  }
+}
