@@ -5,6 +5,7 @@ import { otherWorkRows } from "./rows/brokers/other-work.ts";
 import { scaleRows } from "./rows/brokers/scale.ts";
 import { stallsRow } from "./rows/brokers/stalls.ts";
 import { writeRows } from "./rows/brokers/writes.ts";
+import { commandsRow } from "./rows/clients/commands.ts";
 import { clientRows } from "./rows/clients/rows.ts";
 import { consoleRows } from "./rows/console.ts";
 import { fileRows } from "./rows/files/rows.ts";
@@ -28,6 +29,7 @@ export const catalog: readonly Row[] = [
   ...fileRows,
   stallsRow,
   ...scaleRows,
+  commandsRow,
   ...queueRows,
   ...scenarioRows,
   ...storeRows,

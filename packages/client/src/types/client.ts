@@ -64,7 +64,7 @@ export interface ClientOptions {
   readonly logger?: ClientLogger | undefined;
 }
 
-/** Options for `client.request()`. */
+/** Options for `client.request()`. @beta */
 export interface RequestOptions<Answers extends Topic = Topic> {
   /** The topic to which the responder writes. It must differ from the topic of the command. */
   readonly answers: Answers;
@@ -102,11 +102,11 @@ export interface ClientApi extends AsyncDisposable {
    * Sends a command with a new id in the header `sordini.request.id`, and resolves to the first
    * committed record in `answers` that has this header. Streams passes headers on, and any other
    * responder sends `headers: record.headers`. From its first call until `close`, the client reads
-   * every partition of `answers`. This is a preview.
+   * every partition of `answers`.
    *
    * Rejects like `Producer.send` if the command is refused. Rejects with `TimeoutError` at the
    * deadline, and with a consumer's error if `answers` cannot be read. The command may then still
-   * run, unless the message says that it was not sent.
+   * run, unless the message says that it was not sent. @beta
    *
    * @example const { value } = await client.request(commands, { key, value: order }, { answers });
    */

@@ -54,7 +54,7 @@ export interface PostgresHandlerContext<Db> extends HandlerContext {
   readonly db: Db;
 }
 
-/** Options for `PostgresSink.stored`. */
+/** Options for `PostgresSink.stored`. @beta */
 export interface StoredOptions {
   /** How long to wait. Default: 30 s. */
   readonly timeoutMs?: number | undefined;
@@ -91,7 +91,7 @@ export interface PostgresSink<Db>
    * Resolves once the sink's group has stored the record at this position, so that a later read
    * from `pool` sees the handler's writes. Any instance may store it, and this one need not `run`.
    * Rejects at the deadline with a `TimeoutError` that says how far the group is, and at once if
-   * the topic is missing or access is denied. This is a preview.
+   * the topic is missing or access is denied. @beta
    *
    * @example await sink.stored(await producer.send("orders", order), { timeoutMs: 5_000 });
    */

@@ -182,3 +182,53 @@ test(
     expect(value).toBe("re a");
   }),
 );
+
+test(
+  "answers are found in an added partition, and in a recreated topic",
+  withCluster(1, async (f) => {
+    await serve(f, () => null);
+    const admin = newClient(f).admin();
+    const commands = newClient(f).consumer({ from: "earliest" }).subscribe(orders);
+    const answerIn = async (partition: number) => {
+      const command = (await commands.next()).value as Order;
+      await using responder = newClient(f);
+      await responder.producer().send(answers, { ...answerTo(command), partition });
+    };
+    const added = ask(f.sdk, "a");
+    await f.until(() => f.seen.length === 1);
+    await admin.createPartitions([{ name: answers.name, count: 4 }]);
+    await answerIn(3);
+    expect(await added).toMatchObject({ partition: 3, value: "re a" });
+
+    await admin.deleteTopics([answers.name]);
+    await f.create(answers.name);
+    const [recreated] = await Promise.all([ask(f.sdk, "b"), answerIn(0)]);
+    expect(recreated.value).toBe("re b");
+
+    const waiting = ask(f.sdk, "c").catch((error: unknown) => error);
+    await commands.next();
+    await admin.deleteTopics([answers.name]);
+    expect(await waiting).toMatchObject({
+      code: expect.stringMatching(/^UNKNOWN_TOPIC/),
+      message: expect.stringContaining("may still run"),
+    });
+    await f.create(answers.name);
+    const [restarted] = await Promise.all([ask(f.sdk, "d"), answerIn(0)]);
+    expect(restarted.value).toBe("re d");
+  }),
+);
+
+test(
+  "calls are answered although a leader dies, also if their reader starts only then",
+  withCluster(3, async (f) => {
+    await serve(f);
+    await ask(f.sdk, "first");
+    const [described] = await f.sdk.admin().describeTopics([answers.name]);
+    const values = Array.from({ length: 12 }, (_, n) => `${n}`);
+    const callers = [f.sdk, newClient(f)];
+    const calls = values.map((value, n) => ask(callers[n % 2]!, value));
+    f.small.cluster.kill(f.small.cluster.node(described!.partitions[0]!.leader!));
+    const got = await Promise.all(calls);
+    expect(got.map(({ value }) => value)).toEqual(values.map((value) => `re ${value}`));
+  }),
+);
