@@ -91,7 +91,7 @@ function move(bytesPerSecond: number) {
   return { time, queue, followers };
 }
 
-/** Moves a partition over a link for 3 s. Returns its portion of the link, and the longest queue. */
+/** Moves a partition for 3 s. Returns its portion of the link, and the longest queue. */
 async function moveOver(link: { bytesPerMs: number; roundTripMs: number }, rate: number) {
   const { time, queue, followers } = move(rate);
   let [end, linkFreeAtMs, queuedBytesMax] = [0, 0, 0];
