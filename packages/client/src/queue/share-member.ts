@@ -49,6 +49,7 @@ export class ShareMember {
   async run(signal: AbortSignal, onHeartbeat: () => void, share?: RateShare): Promise<void> {
     const { runtime, brokers } = this.#context;
     const backoff = new Backoff(runtime, signal);
+    const listIntervalMs = share === undefined ? Infinity : memberListIntervalMs;
     try {
       for (;;) {
         try {
@@ -61,8 +62,8 @@ export class ShareMember {
             this.wait = null;
             backoff.reset();
             const leftMs = Math.max(0, Math.ceil(nextMs - runtime.clock.monotonicMs()));
-            await pause(runtime, share ? Math.min(leftMs, memberListIntervalMs) : leftMs, signal);
-          } while (share !== undefined && runtime.clock.monotonicMs() < nextMs);
+            await pause(runtime, Math.min(leftMs, listIntervalMs), signal);
+          } while (runtime.clock.monotonicMs() < nextMs);
         } catch (error) {
           if (signal.aborted || !(error instanceof SordiniError)) throw error;
           if (this.#epoch > 0 && rejoinErrors.has(error.code)) this.#epoch = 0;
