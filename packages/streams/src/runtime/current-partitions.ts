@@ -57,3 +57,21 @@ export async function listEnds(
   );
   return [...ends, ...(await list(added))];
 }
+
+/** Like `listEnds`, but rejects if a broker has heard that a responding leader was replaced. */
+export async function listCurrentEnds(
+  admin: Admin,
+  sources: readonly (string | TopicPartition)[],
+): Promise<ListedOffset[]> {
+  const ends = await listEnds(admin, sources);
+  const byTopic = Map.groupBy(ends, ({ topic }) => topic);
+  for (const { name, partitions } of await describeExisting(admin, [...byTopic.keys()])) {
+    const epochs = new Map(partitions.map((each) => [each.partition, each.leaderEpoch]));
+    for (const { topic, partition, leaderEpoch } of byTopic.get(name) ?? []) {
+      if (leaderEpoch < 0 || leaderEpoch >= (epochs.get(partition) ?? -1)) continue;
+      const message = `A former leader has reported the end of ${topic}-${partition}.`;
+      throw new SordiniError("NOT_LEADER_OR_FOLLOWER", message, { topic, partition });
+    }
+  }
+  return ends;
+}

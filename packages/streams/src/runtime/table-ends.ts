@@ -20,6 +20,8 @@ interface AwaitedInput {
   readonly topics: readonly string[];
   /** Whether a commit says that the results of its records have been written. Default: all do. */
   readonly counts?: (topic: string, metadata: CommitMetadata) => boolean;
+  /** Default: `listEnds`. */
+  readonly list?: typeof listEnds;
   readonly keepWaiting?: () => boolean;
   readonly extents?: Extents | undefined;
 }
@@ -104,14 +106,14 @@ async function awaitWriters(
 export async function awaitProcessed(
   { app, clock, timers, signal }: InstanceContext,
   admin: Admin,
-  { topics, counts, extents, keepWaiting = () => true }: AwaitedInput,
+  { topics, counts, extents, list = listEnds, keepWaiting = () => true }: AwaitedInput,
 ): Promise<void> {
-  let ends = withinExtents(await listEnds(admin, topics), extents);
+  let ends = withinExtents(await list(admin, topics), extents);
   let listedAtMs = clock.monotonicMs();
   while (ends.length > 0 && !signal.aborted && keepWaiting()) {
     if (clock.monotonicMs() - listedAtMs >= topicCheckIntervalMs) {
       // An unclean election may have truncated a partition.
-      const now = new Map((await listEnds(admin, topics)).map((end) => [idOf(end), end.offset]));
+      const now = new Map((await list(admin, topics)).map((end) => [idOf(end), end.offset]));
       ends = ends.map((end) => ({
         ...end,
         offset: Math.min(end.offset as number, now.get(idOf(end)) ?? Infinity),

@@ -7,7 +7,7 @@ import type { TimeoutClock } from "../contracts/task.ts";
 import { partsOf } from "../task/replay/parts.ts";
 import { holdsBackOthers } from "../task/replay/positions.ts";
 import { type InstanceContext, throwIfFatal } from "./context.ts";
-import { listEnds } from "./current-partitions.ts";
+import { listCurrentEnds } from "./current-partitions.ts";
 import { retryDelays } from "./limits.ts";
 import { awaitProcessed } from "./table-ends.ts";
 
@@ -49,9 +49,13 @@ export function timeoutClockOf(
       requestedMs = clock.monotonicMs();
       const ends = await retry({ ...context, ...retryDelays, signal, onError }, async () => {
         for (const topics of timeoutUpstream) {
-          await awaitProcessed({ ...context, signal }, admin, { topics, counts });
+          await awaitProcessed({ ...context, signal }, admin, {
+            topics,
+            counts,
+            list: listCurrentEnds,
+          });
         }
-        return listEnds(admin, own);
+        return listCurrentEnds(admin, own);
       });
       return new Map(ends.map(({ topic, offset }) => [topic, offset as number]));
     },
