@@ -132,6 +132,8 @@ export interface Shape extends MoveShape, StoreShape {
   readonly instanceFaults: readonly InstanceFault[];
   /** Whether the instances run different versions of the app. Default: in half of the runs. */
   readonly deploysStreams?: boolean;
+  /** Whether only the app with timeouts runs. Otherwise a third of the runs have it as well. */
+  readonly hasOnlyTimeouts?: boolean;
   /** Broker settings that a test or a profile puts in place of the simulator's. */
   readonly configs?: Readonly<Record<string, string>>;
   /** True if no node sets `log.retention.ms`. */

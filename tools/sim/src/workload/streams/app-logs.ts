@@ -20,6 +20,7 @@ import {
   storeNames,
 } from "../../checkers/streams/app.ts";
 import type { ReadCommitted, StoredRecord, TimedOffset } from "../../checkers/streams/results.ts";
+import { timeoutTopics } from "../../checkers/streams/timeouts.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 
 const followedTopics = [
@@ -28,6 +29,7 @@ const followedTopics = [
     changelogOf,
   ),
   statusTopic,
+  ...Object.values(timeoutTopics),
 ];
 
 type Commit = TimedOffset & { readonly metadata: string };

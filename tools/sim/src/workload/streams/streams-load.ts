@@ -32,15 +32,18 @@ import {
 } from "../../checkers/streams/results.ts";
 import { checkDigests } from "../../checkers/streams/digests.ts";
 import { checkStatus } from "../../checkers/streams/status.ts";
+import { timeoutTopics } from "../../checkers/streams/timeouts.ts";
 import { checkReports } from "../../checkers/streams/visits.ts";
 import { anyTimestampConfigs } from "../../cluster/shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import type { PartitionTruth } from "../groups/sdk-group.ts";
 import { AppLogs } from "./app-logs.ts";
-import { DigestApp } from "./digest-app.ts";
+import { digestApp } from "./digest-app.ts";
 import { Feeder } from "./feeder.ts";
 import { Host } from "./host.ts";
+import { SideApp } from "./side-app.ts";
+import { TimeoutLoad } from "./timeout-load.ts";
 import { VisitFeeder } from "./visit-feeder.ts";
 
 export interface StreamsLoadOptions {
@@ -76,7 +79,10 @@ export class StreamsLoad {
   readonly #hosts: readonly Host[];
   readonly #logs: AppLogs;
   /** Half of the runs have a second app, which reads results of the first. */
-  readonly #digest: DigestApp | null;
+  readonly #digest: SideApp | null;
+  readonly #timeouts: TimeoutLoad | null;
+  readonly #sideApps: readonly SideApp[];
+  readonly #hasMainApp: boolean;
   readonly #deploys: boolean;
   readonly #writes: LocalEntries[] = [];
   readonly #deletions: TimedOffset[] = [];
@@ -89,7 +95,13 @@ export class StreamsLoad {
     this.#options = options;
     this.#client = new ClusterClient(cluster);
     const { chance } = this.#client;
-    this.#digest = chance.isHit(0.5) ? new DigestApp(cluster, chance) : null;
+    this.#hasMainApp = cluster.shape.hasOnlyTimeouts !== true;
+    this.#digest =
+      this.#hasMainApp && chance.isHit(0.5) ? new SideApp(cluster, chance, digestApp) : null;
+    const hasTimeouts =
+      !this.#hasMainApp || new Chance(cluster.world.stream("timeouts")).isHit(1 / 3);
+    this.#timeouts = hasTimeouts ? new TimeoutLoad(cluster) : null;
+    this.#sideApps = [this.#digest ?? [], this.#timeouts?.instances ?? []].flat();
     this.#feeder = new Feeder(cluster);
     this.#logs = new AppLogs(cluster, { appended: cluster.appended, replication });
     this.#visitFeeder = new VisitFeeder(cluster, this.#logs);
@@ -121,6 +133,9 @@ export class StreamsLoad {
   async prepare(): Promise<void> {
     const { chance, process } = this.#client;
     await this.#createUserTopics();
+    this.#timeouts?.instances[0]?.start();
+    this.#timeouts?.start();
+    if (!this.#hasMainApp) return;
     if (chance.isHit(0.5)) this.#digest?.start();
     await this.#visitFeeder.sendBacklog();
     this.#visitFeeder.start();
@@ -155,6 +170,7 @@ export class StreamsLoad {
   /** Ends the input and the faults of the instances. They keep running until `finish`. */
   stop(): void {
     this.#feeder.stop();
+    this.#timeouts?.stop();
     this.#visitFeeder.stopWhenSufficient();
     for (const host of this.#hosts) host.stopChurn();
     if (this.#phase === "churning") this.#phase = "catching up";
@@ -173,14 +189,16 @@ export class StreamsLoad {
     this.#visitFeeder.stop();
     if (!isAvailable()) {
       for (const { instance } of this.#hosts) instance?.kill();
-      this.#digest?.kill();
+      for (const app of this.#sideApps) app.kill();
       return;
     }
-    this.#check();
+    if (this.#hasMainApp) this.#check();
+    const calls = appPartitions.flatMap((each) => this.#logs.read(timeoutTopics.calls, each));
+    this.#options.cluster.counts.add("Streams timeout calls checked", calls.length);
     this.outstanding = "an instance does not close";
     for (const { instance } of this.#hosts) instance?.close(closeMs);
-    this.#digest?.close(closeMs);
-    while ([...this.#hosts, this.#digest].some((each) => each?.isRunning))
+    for (const app of this.#sideApps) app.close(closeMs);
+    while ([...this.#hosts, ...this.#sideApps].some((each) => each.isRunning))
       await process.sleep(pollMs);
   }
 
@@ -217,10 +235,15 @@ export class StreamsLoad {
   }
 
   #isCaughtUp(): boolean {
+    const waiting = this.#timeouts?.check(this.#logs.read);
+    if (!this.#hasMainApp) {
+      this.outstanding = waiting ?? "";
+      return waiting === undefined;
+    }
     const stale = storePartitions.find((target) => !this.#hasCurrentTask(target));
     const unowned = stale && `no task has the current state of ${stale.store}/${stale.partition}`;
     const sending = this.#feeder.isDone && this.#visitFeeder.isDone ? undefined : "a send hangs";
-    const unfinished = this.#logs.backlog ?? unowned ?? sending;
+    const unfinished = this.#logs.backlog ?? unowned ?? sending ?? waiting;
     const reason =
       unfinished ?? this.#missingResult() ?? (this.#digest && checkDigests(this.#logs.read)) ?? "";
     if (reason !== this.outstanding) this.#options.cluster.world.note(`STREAMS ${reason}`);
@@ -282,11 +305,13 @@ export class StreamsLoad {
     while (this.#phase !== "closing") {
       const isChurning = this.#phase === "churning";
       if (isChurning && chance.isHit(0.7)) chance.pick(this.#hosts).scheduleFault();
-      for (const host of this.#hosts) {
+      for (const host of this.#hasMainApp ? this.#hosts : []) {
         if (!host.isRunning && (!isChurning || chance.isHit(0.6))) host.start();
       }
-      if (isChurning && chance.isHit(0.05)) this.#digest?.kill();
-      else this.#digest?.start();
+      for (const app of this.#sideApps) {
+        if (isChurning && chance.isHit(0.05)) app.kill();
+        else app.start();
+      }
       await process.sleep(chance.within(20, 500));
     }
   }
@@ -305,7 +330,9 @@ export class StreamsLoad {
     };
     const configsOf = (name: string) =>
       Object.entries(ownConfigs[name] ?? userTopicConfigs).map(([key, value]) => ({ key, value }));
-    const names = Object.values(appTopics).filter((name) => !repartitionTopics.includes(name));
+    const main = this.#hasMainApp ? Object.values(appTopics) : [];
+    const names: string[] = main.filter((name) => !repartitionTopics.includes(name));
+    if (this.#timeouts !== null) names.push(...Object.values(timeoutTopics));
     const missing = () => names.filter((name) => !cluster.image.topicIds.has(name));
     while (missing().length > 0) {
       const topics = missing().map((name) => ({ name, ...settings, configs: configsOf(name) }));
