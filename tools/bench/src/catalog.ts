@@ -16,6 +16,7 @@ import { scenarioRows } from "./rows/scenarios/rows.ts";
 import { serdeRows } from "./rows/serdes.ts";
 import { storeRows } from "./rows/store/rows.ts";
 import { streamsRows } from "./rows/streams/rows.ts";
+import { timeoutsRow } from "./rows/streams/timeouts.ts";
 
 /** All rows, in the order in which they run. Those that the docs show are also `published`. */
 export const catalog: readonly Row[] = [
@@ -26,6 +27,7 @@ export const catalog: readonly Row[] = [
   ...serdeRows,
   ...consoleRows,
   ...streamsRows,
+  timeoutsRow,
   ...fileRows,
   stallsRow,
   ...scaleRows,
