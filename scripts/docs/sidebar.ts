@@ -46,6 +46,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
     Streams: {
       "Process streams": "streams/index",
       "Windows, joins and timers": "streams/windows-and-joins",
+      Timeouts: "streams/timeouts",
       "Invoices that close on time": "streams/invoices",
       "Running an app": "streams/running",
       "Replay a range of time": "streams/replay",
