@@ -68,6 +68,8 @@ export class SideApp {
       const producer = newProducer(options);
       const begin = producer.transaction.bind(producer);
       producer.transaction = async (beginOptions) => {
+        // A slow commit separates its time from that of the calls that it contains.
+        if (this.#chance.isHit(0.2)) await process.sleep(this.#chance.within(0, 400));
         const tx = await begin(beginOptions);
         const commit = tx.commit.bind(tx);
         tx.commit = (...parameters) => {
