@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
 import type { Admin } from "@sordini/client";
 import { Child } from "../../measuring/child.ts";
 import { cpuSecondsOf, memoryMbOf } from "../../measuring/processes.ts";
@@ -33,7 +34,7 @@ async function measure({ settings }: Bench): Promise<Samples> {
   const orders = await Orders.create(cluster.client, "orders", { keyCount, keyOf: (_, id) => id });
   await orders.send(keyCount);
   await using children = new AsyncDisposableStack();
-  const program = join(import.meta.dirname, "waiting-app.ts");
+  const program = fileURLToPath(new URL("./waiting-app.ts", import.meta.url));
   const apps = sides.map((side, index) => {
     const name = `app-${index}`;
     const args = [cluster.bootstrap, name, join(directory.path, name), `${side === ownSide}`];
