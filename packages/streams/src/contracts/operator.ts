@@ -1,5 +1,4 @@
 import type { Bytes, ConsumedRecord } from "@sordini/client";
-import type { Timeout } from "../operators/timeouts.ts";
 import type { DropReason } from "../types/app.ts";
 import type { Meta } from "../types/stream.ts";
 
@@ -64,6 +63,14 @@ export interface ScheduledEntry {
   readonly atMs: number;
   readonly id: string;
   readonly value: string;
+}
+
+export interface Timeout {
+  readonly name: string;
+  readonly encodedKey: string;
+  readonly delayMs: number;
+  /** The event time of the call that has set it. */
+  readonly timeMs: number;
 }
 
 export interface OperatorContext {

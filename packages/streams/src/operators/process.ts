@@ -6,6 +6,7 @@ import {
   type ScheduledEntry,
   type Store,
   scheduledKey,
+  type Timeout,
 } from "../contracts/operator.ts";
 import type { Processor, ProcessorContext } from "../types/state.ts";
 import type { Meta } from "../types/stream.ts";
@@ -15,7 +16,7 @@ import { coverOf, withCover } from "./covers.ts";
 import { noHeaders } from "./headers.ts";
 import type { OperatorFactory } from "./stateless.ts";
 import type { KeyedStore } from "./tables.ts";
-import { clearTimeoutIn, setTimeoutIn, type Timeout } from "./timeouts.ts";
+import { clearTimeoutIn, setTimeoutIn } from "./timeouts.ts";
 import { WaitingRecords } from "./waiting-records.ts";
 
 export type AnyProcessor = Processor<unknown, unknown, unknown, unknown>;

@@ -6,18 +6,15 @@
 //
 // Queries, tools and versions without timeouts read none of these ranges.
 
-import { type ScheduledEntry, type Store, scheduledKey } from "../contracts/operator.ts";
+import {
+  type ScheduledEntry,
+  type Store,
+  scheduledKey,
+  type Timeout,
+} from "../contracts/operator.ts";
 
 export const newTimeoutKeys = { from: "S", to: "T" } as const;
 export const startedTimeoutKeys = { from: "T", to: "U" } as const;
-
-export interface Timeout {
-  readonly name: string;
-  readonly encodedKey: string;
-  readonly delayMs: number;
-  /** The event time of the call that has set it. */
-  readonly timeMs: number;
-}
 
 export function setTimeoutIn(store: Store, timeout: Timeout, nowMs: number): void {
   const id = idOf(timeout);

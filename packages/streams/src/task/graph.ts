@@ -1,7 +1,12 @@
-import type { Message, Operator, Schedule, ScheduledEntry } from "../contracts/operator.ts";
+import type {
+  Message,
+  Operator,
+  Schedule,
+  ScheduledEntry,
+  Timeout,
+} from "../contracts/operator.ts";
 import type { InputRecord, PlanNode, SinkNode, SourceNode } from "../contracts/plan.ts";
 import { type KeyCheck, originIdOf } from "../contracts/task.ts";
-import type { Timeout } from "../operators/timeouts.ts";
 import type { BufferedStore } from "./buffered-store.ts";
 import { CallQueue } from "./call-queue.ts";
 import type { Executor } from "./executor.ts";
