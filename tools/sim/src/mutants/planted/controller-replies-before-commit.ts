@@ -9,9 +9,9 @@ export default {
   edits: [
     {
       file: "packages/base/src/pipeline/command-pipeline.ts",
-      fragment: "const end = await this.#append(command, entry, changes);",
+      fragment: "const end = await this.#append(command, entry, { changes, effect });",
       replacement:
-        "void this.#append(command, entry, changes);\n    " +
+        "void this.#append(command, entry, { changes, effect });\n    " +
         'const end = { outcome: "committed" } as AppendOutcome;',
     },
   ],
