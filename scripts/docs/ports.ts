@@ -7,12 +7,12 @@ import { type Cluster, startCluster } from "@sordini/testing";
 /**
  * The client ports come first, starting with those of `sordini dev`. The controller, replication
  * and Compose ports follow, then those of HTTP, Prometheus and Grafana, those of the systems in
- * the integration pages, and last the HTTP ports of Compose.
+ * the integration pages, the HTTP ports of Compose, and last those of the wallet.
  */
 const documented = [
   9092, 9093, 9094, 9095, 9096, 9097, 9192, 9193, 9194, 9195, 9196, 9292, 9293, 9294, 9295, 9296,
   9297, 29092, 29093, 29094, 8080, 8081, 8082, 9090, 3000, 19092, 19093, 8083, 5432, 8000, 28080,
-  28081, 28082,
+  28081, 28082, 8001, 8002,
 ];
 
 /** This is below the ephemeral range, so the kernel cannot reuse a port while its node restarts. */

@@ -48,6 +48,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, Group>>>>
       "Windows, joins and timers": "streams/windows-and-joins",
       Timeouts: "streams/timeouts",
       "Invoices that close on time": "streams/invoices",
+      "A wallet with commands and timeouts": "streams/wallet",
       "Running an app": "streams/running",
       "Replay a range of time": "streams/replay",
     },
