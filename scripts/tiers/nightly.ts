@@ -44,6 +44,7 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npm run chaos -- --workload groups --minutes 10 --faults all", needs: confluent },
     { command: "npm run chaos -- --workload queues --minutes 10 --faults all" },
     { command: "npm run chaos -- --workload streams --minutes 10 --faults all" },
+    { command: "npm run chaos -- --workload wallet --minutes 10 --faults all" },
     { command: "npm run chaos -- --workload export --minutes 10 --faults all" },
   ],
   chaos: [

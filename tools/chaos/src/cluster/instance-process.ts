@@ -57,12 +57,17 @@ export class InstanceProcess implements AsyncDisposable {
     return this.#state === "running";
   }
 
+  /** Returns what the process has printed so far. */
+  output(): string {
+    return readFileSync(this.#logFile, "utf8");
+  }
+
   /** Throws if the process has exited by itself, or has failed to stop cleanly. */
   check(): void {
     const exit = this.#child.exitCode ?? this.#child.signalCode;
     if (exit === null || this.#state === "killed") return;
     if (this.#state === "stopping" && exit === 0) return;
-    const tail = readFileSync(this.#logFile, "utf8").slice(-logTailMax);
+    const tail = this.output().slice(-logTailMax);
     throw new Error(`${this.name} exited with ${exit}. Its log ends with:\n${tail}`);
   }
 

@@ -5,6 +5,7 @@ import { LogWorkload } from "./log.ts";
 import { QueuesWorkload } from "./queues/workload.ts";
 import { StreamsWorkload } from "./streams/workload.ts";
 import { TransactionsWorkload } from "./transactions/workload.ts";
+import { WalletWorkload } from "./wallet/workload.ts";
 
 export interface WorkloadKind {
   /** A description for --help. */
@@ -47,6 +48,12 @@ export const workloadKinds: Readonly<Record<string, WorkloadKind>> = {
     recordsPerSecond: 1000,
     logsIn: false,
     create: () => new StreamsWorkload(),
+  },
+  wallet: {
+    description: "examples/wallet on three instances, with repeated commands and a slow bank",
+    recordsPerSecond: 40,
+    logsIn: false,
+    create: () => new WalletWorkload(),
   },
   export: {
     description: "two `sordini export` processes that follow the topic",

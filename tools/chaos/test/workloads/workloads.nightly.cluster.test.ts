@@ -8,6 +8,7 @@ import { ExportWorkload } from "../../src/workloads/export.ts";
 import { GroupsWorkload } from "../../src/workloads/groups/workload.ts";
 import { QueuesWorkload } from "../../src/workloads/queues/workload.ts";
 import { StreamsWorkload } from "../../src/workloads/streams/workload.ts";
+import { WalletWorkload } from "../../src/workloads/wallet/workload.ts";
 
 const silent = new LiveView({ write: () => undefined });
 const options = { client: "sordini", recordsPerSecond: 100, seed: 1, durability: "fsync" } as const;
@@ -17,6 +18,7 @@ test.skipIf(!hasProcfs()).for([
   { name: "groups", workload: new GroupsWorkload(lineups) },
   { name: "queues", workload: new QueuesWorkload() },
   { name: "streams", workload: new StreamsWorkload() },
+  { name: "wallet", workload: new WalletWorkload() },
   { name: "export", workload: new ExportWorkload() },
 ])("$name survives each of its own faults", { timeout: 360_000 }, async ({ workload }) => {
   const faults = workload.faults.map(({ name }) => name);
