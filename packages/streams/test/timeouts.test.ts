@@ -127,5 +127,13 @@ describe("timeouts", () => {
 
   it("are refused where an answer could wait for event time", () => {
     expect(() => appOf({ ...waiter, onTimer() {} })).toThrow("either onTimer or onTimeout");
+    const behindWindows = (results: "closed" | "changes") =>
+      topology("app", ({ stream }) => {
+        const windows = stream(commands).window(tumbling({ sizeMs: 10, graceMs: 0 }));
+        const counts = windows.count("counts")[results]();
+        counts.map(() => ({ set: 1 })).process("waits", waiter);
+      });
+    expect(() => behindWindows("closed")).toThrow("could be waiting for event time");
+    expect(() => behindWindows("changes")).not.toThrow();
   });
 });

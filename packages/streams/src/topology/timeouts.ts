@@ -2,7 +2,7 @@
 
 import type { PlanNode, SourceNode, Subtopology } from "../contracts/plan.ts";
 import type { Graph } from "./graph.ts";
-import { inputsOf, localSourcesOf, needsOrder, upstreamNodesOf } from "./traversal.ts";
+import { inputsOf, localSourcesOf, needsOrder, timeUseOf, upstreamNodesOf } from "./traversal.ts";
 import { invalidTopology } from "./validation.ts";
 
 /** Adds `timeoutUpstream` to the subtopologies that have timeouts. Throws INVALID_TOPOLOGY. */
@@ -10,6 +10,8 @@ export function planTimeouts(graph: Graph, parts: readonly Subtopology[]): void 
   const isSorted = (node: PlanNode) =>
     node.kind === "source" &&
     parts.some(({ time }) => time?.repartitions.get(node.topicName)?.isSorted);
+  const holdsRecords = (node: PlanNode) =>
+    needsOrder(node) || timeUseOf(node).holdBack !== undefined || isSorted(node);
   for (const part of parts) {
     const processors = part.nodes.filter((node) => graph.timeoutNodes.has(node));
     for (const { label } of graph.range === undefined ? [] : processors) {
@@ -19,12 +21,12 @@ export function planTimeouts(graph: Graph, parts: readonly Subtopology[]): void 
       );
     }
     for (const node of processors) {
-      const holder = upstreamNodesOf(graph, [node]).find((n) => needsOrder(n) || isSorted(n));
+      const holder = upstreamNodesOf(graph, [node]).find(holdsRecords);
       if (holder === undefined) continue;
       throw invalidTopology(
         `The ${node.label} cannot have onTimeout, because a record that cancels a timeout could ` +
           `be waiting for event time in ${holder.label}. Use either onTimer or onTimeout in a ` +
-          "processor, and put a topic between it and the operators that need time order.",
+          "processor, and put a topic between it and the operators that wait for event time.",
       );
     }
     if (processors.length === 0) continue;
