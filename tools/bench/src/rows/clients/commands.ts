@@ -18,7 +18,7 @@ interface Turn {
 export const commandsRow: Row = {
   name: "commands",
   title: "A command and its answer, one at a time",
-  groups: ["commands"],
+  groups: [],
   metrics: {
     roundTripMs: { label: "round trip", unit: "ms", better: "lower", targets },
     cpuUs: { unit: "CPU µs/command", better: "lower", targets },
