@@ -172,7 +172,7 @@ export class JobRunner {
       attempt.abort(error);
       void this.#fail(attempt, error);
     }
-    if (this.#isStopping && this.limits.pause.isActive) this.#stopStarting();
+    if (this.#isStopping && this.limits.isLongWait) this.#stopStarting();
     const freeSlots = this.#startable;
     for (const attempt of this.#waiting.drain()) {
       const hasSlot = this.#waiting.length < freeSlots;
@@ -205,7 +205,7 @@ export class JobRunner {
 
   /**
    * Starts no more jobs. On Kafka, an acquired job has used an attempt already, so it still starts
-   * unless it would have to wait for a pause.
+   * unless it would have to wait for a pause, or for its turn in the queue's rate.
    */
   stop(): void {
     this.#isStopping = true;

@@ -30,6 +30,11 @@ export class StartLimits {
     return this.#within(fetchAheadMs);
   }
 
+  /** Whether a pause or the queue's limit keeps the next job from starting soon. */
+  get isLongWait(): boolean {
+    return this.pause.isActive || this.share?.available(fetchAheadMs) === 0;
+  }
+
   /** Returns whether a job may start now. If not, `onAvailable` is called when that may change. */
   check(): boolean {
     if (this.available > 0) return true;

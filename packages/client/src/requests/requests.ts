@@ -5,7 +5,13 @@ import { quoted, randomUuid } from "@sordini/base";
 import { BatchDecoders, needsDecoders } from "../consumer/batch-decoders.ts";
 import { FetchedRecord } from "../consumer/record.ts";
 import { definitionOf } from "../consumer/start.ts";
-import { AuthenticationError, isUnknownTopic, SordiniError, TimeoutError } from "../errors.ts";
+import {
+  AuthenticationError,
+  ConnectionError,
+  isUnknownTopic,
+  SordiniError,
+  TimeoutError,
+} from "../errors.ts";
 import { answerTimeoutMsDefault } from "../limits.ts";
 import * as is from "../options/option-schemas.ts";
 import { checkOptionNames, checkSerdes, checkTypes, invalid } from "../options/options.ts";
@@ -215,6 +221,7 @@ function fail({ outcome, failed, stage }: Call, reason: unknown): void {
     const message = `${reason.message.replace(/\.$/, "")}. ${consequences[stage]}`;
     const details = { topic: reason.topic, partition: reason.partition, cause: reason.cause };
     if (reason instanceof TimeoutError) error = new TimeoutError(message, details);
+    else if (reason instanceof ConnectionError) error = new ConnectionError(message, details);
     else if (reason instanceof AuthenticationError) {
       error = new AuthenticationError(reason.code, message, details);
     } else error = new SordiniError(reason.code, message, details);
