@@ -48,7 +48,7 @@ export interface Subtopology {
   readonly tableLoads?: readonly TableLoad[];
   /**
    * Set if a processor has timeouts. It lists the topics whose records reach that processor through
-   * `keyBy`s. Each group comes after those that lead to it.
+   * the app's `keyBy`s and sinks. Each group comes after those that lead to it.
    */
   readonly timeoutUpstream?: readonly (readonly string[])[];
 }

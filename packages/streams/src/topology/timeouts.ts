@@ -2,7 +2,7 @@
 
 import type { PlanNode, SourceNode, Subtopology } from "../contracts/plan.ts";
 import type { Graph } from "./graph.ts";
-import { inputsOf, localSourcesOf, needsOrder, timeUseOf, upstreamNodesOf } from "./traversal.ts";
+import { localSourcesOf, needsOrder, timeUseOf, upstreamNodesOf } from "./traversal.ts";
 import { invalidTopology } from "./validation.ts";
 
 /** Adds `timeoutUpstream` to the subtopologies that have timeouts. Throws INVALID_TOPOLOGY. */
@@ -34,9 +34,19 @@ export function planTimeouts(graph: Graph, parts: readonly Subtopology[]): void 
   }
 }
 
-/** Returns the topics that lead to some sources through `keyBy`s, the most distant ones first. */
-function sourcesBefore(graph: Graph, sources: readonly SourceNode[]): string[][] {
-  const before = localSourcesOf(sources.flatMap((source) => inputsOf(graph, source)));
+/**
+ * Returns the topics that lead to some sources through the app's `keyBy`s and sinks, the most
+ * distant ones first. A cycle ends at the sources that have been `visited`.
+ */
+function sourcesBefore(
+  graph: Graph,
+  sources: readonly SourceNode[],
+  visited: readonly SourceNode[] = [],
+): string[][] {
+  const topics = sources.filter((each) => !visited.includes(each)).map((each) => each.topicName);
+  const writers = graph.nodes.filter((n) => n.kind === "sink" && topics.includes(n.topicName));
+  const before = localSourcesOf(writers);
   if (before.length === 0) return [];
-  return [...sourcesBefore(graph, before), before.map(({ topicName }) => topicName)];
+  const earlier = sourcesBefore(graph, before, [...visited, ...sources]);
+  return [...earlier, before.map(({ topicName }) => topicName)];
 }

@@ -5,10 +5,11 @@ import { createSdk } from "../../src/workload/sdk-client.ts";
 import { orders, withCluster } from "../sdk-groups/fixture.ts";
 import { start } from "./instance-fixture.ts";
 
-function waiter() {
+function waiter(through?: Omit<typeof orders, "name"> & { name: string }) {
   const fired: string[] = [];
   const definition = topology("waiter", ({ stream }) => {
-    stream(orders).process("waits", {
+    if (through) stream(orders).to(through);
+    stream(through ?? orders).process("waits", {
       onRecord(value, context) {
         if (value === "answer") context.clearTimeout("t");
         else context.setTimeout("t", 2_000);
@@ -62,5 +63,26 @@ test(
   withCluster(1, async (f) => {
     const run = waiter().definition.run(f.sdk, { from: 0, until: 1, sinks: {} });
     await expect(run).rejects.toThrow("cannot repeat the timeouts");
+  }),
+);
+
+test(
+  "I154: a timeout waits for an answer that has yet to pass the app's own topic",
+  withCluster(1, async (f) => {
+    await f.create("middle", 1);
+    const { fired, plan } = waiter({ ...orders, name: "middle" });
+    await f.send(2, (n) => `k${n}`);
+    const { app } = await start(f, "a", { plan });
+    await f.until(() => app.counts.processed === 4);
+    await f.process.sleep(500);
+    await app.close();
+    const answers = Array.from({ length: 40 }, (_, n) => ({ key: `k${40 - n}`, value: "answer" }));
+    await f.sdk.producer().sendMany(orders, answers);
+    expect(fired).toEqual([]);
+    await f.process.sleep(3_000);
+    await start(f, "b", { plan });
+    await f.until(() => fired.length > 0);
+    await f.process.sleep(3_000);
+    expect(fired).toEqual(["k0"]);
   }),
 );
