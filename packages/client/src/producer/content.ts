@@ -39,11 +39,7 @@ export function contentOf(
 ): RecordContent {
   const definition = typeof topic === "string" ? undefined : topic;
   const name = nameOf(topic);
-  if (typeof record !== "object" || record === null || Array.isArray(record)) {
-    const hint = Array.isArray(record) ? ". Use sendMany for several records." : "";
-    const message = `A record must be an object { key, value }, got ${formatValue(record)}${hint}`;
-    throw new SerializationError(message, { topic: name });
-  }
+  checkIsRecord(record, name);
   // For the usual object literal, V8 runs this loop from a cache and allocates nothing.
   for (const field in record) if (!isRecordField(field)) checkOtherField(record, field, name);
   const { key = null, value, headers, partition } = record;
@@ -117,6 +113,13 @@ function checkOtherField(record: object, field: string, topic: string): void {
   throw new SerializationError(message, { topic });
 }
 
+function checkIsRecord(record: unknown, topic: string): void {
+  if (typeof record === "object" && record !== null && !Array.isArray(record)) return;
+  const hint = Array.isArray(record) ? ". Use sendMany for several records." : "";
+  const message = `A record must be an object { key, value }, got ${formatValue(record)}${hint}`;
+  throw new SerializationError(message, { topic });
+}
+
 /** Returns the headers of a serialized record in the form in which a record is sent. */
 export function headerPairsOf({ headers = [] }: RecordContent): [string, Bytes | null][] {
   return headers.map(({ key, value }) => [
@@ -127,7 +130,8 @@ export function headerPairsOf({ headers = [] }: RecordContent): [string, Bytes |
 
 /** Returns the record with `header` instead of any of that name. Throws SerializationError. */
 export function withHeader(topic: Topic, record: AnyRecord, header: [string, string]): AnyRecord {
-  const given = contentOf(nameOf(topic), { value: null, headers: record?.headers });
+  checkIsRecord(record, nameOf(topic));
+  const given = contentOf(nameOf(topic), { value: null, headers: record.headers });
   const others = headerPairsOf(given).filter(([name]) => name !== header[0]);
   return { ...record, headers: [...others, header] };
 }
