@@ -26,6 +26,7 @@ test("shards whose reads complete together replay exactly one read in each step"
       onLoaded,
       onUnreadable: vi.fn(),
       onCutOff: vi.fn(),
+      onAdopting: vi.fn(),
       onEnded: vi.fn(),
     }).start();
   }

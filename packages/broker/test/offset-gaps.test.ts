@@ -94,6 +94,7 @@ test("a coordinator keeps loading while the high watermark is in an offset gap",
     onLoaded,
     onUnreadable: vi.fn(),
     onCutOff: vi.fn(),
+    onAdopting: vi.fn(),
     onEnded: vi.fn(),
   });
   const commit = (highWatermark: number): void => {

@@ -43,9 +43,9 @@ test.each(["run", "runBatches"])("a retry in %s gets the value as it was stored"
     await producer.sendMany(prices, [{ value: { price: 1 } }, { value: { price: 2 } }]);
     const { consumer } = fixture.service();
     const cents: number[] = [];
-    const handle = ({ value, offset }: { value: { price: number }; offset: number }) => {
-      value.price *= 100;
-      if (offset === 1 && cents.push(value.price) < 3) throw new Error("the database is down");
+    const handle = ({ value, offset }: { value: { price: number } | null; offset: number }) => {
+      value!.price *= 100;
+      if (offset === 1 && cents.push(value!.price) < 3) throw new Error("the database is down");
     };
     const ran =
       method === "run"
