@@ -125,6 +125,30 @@ describe("timeouts", () => {
     expect(keysOf(test.read(fired))).toEqual(["open"]);
   });
 
+  it("can answer the command that has set them, with the headers in the state", async () => {
+    const test = testDriver(
+      topology("app", ({ stream }) =>
+        stream(commands)
+          .process<(readonly [string, Uint8Array | null])[], string>("waits", {
+            onRecord(_, context) {
+              context.set([...context.headers]);
+              context.setTimeout("t", 10);
+              const emit = () => context.emit("bad", { headers: { id: 7 as never } });
+              expect(emit).toThrow('with strings, bytes or null, got 7 for "id"');
+            },
+            onTimeout: (name, context) => context.emit(name, { headers: context.get() ?? [] }),
+          })
+          .to(fired),
+      ),
+    );
+    await test.send(commands, { key: "k", value: {}, headers: { "sordini.request.id": "7" } });
+    await test.crash();
+    await test.advanceTime(10);
+    expect(test.read(fired).map(({ headers }) => headers?.get("sordini.request.id"))).toEqual([
+      "7",
+    ]);
+  });
+
   it("are refused where an answer could wait for event time", () => {
     expect(() => appOf({ ...waiter, onTimer() {} })).toThrow("either onTimer or onTimeout");
     const behindWindows = (results: "closed" | "changes") =>

@@ -1,14 +1,13 @@
 // The test driver has no schema registry, so its keys and values are payloads without schema ids.
 import {
   type Bytes,
-  type HeadersInput,
   type OutgoingRecord,
   type RecordSide,
   SerializationError,
   type Topic,
 } from "@sordini/client";
-import type { Header } from "../contracts/plan.ts";
 import { checkedText, payloadOf, serializeKey } from "../operators/codecs.ts";
+import { givenHeaders } from "../operators/headers.ts";
 import { localIdOf } from "../operators/local-schemas.ts";
 import { copyOf, serdeOf } from "../task/stored-records.ts";
 import { topicNameOf } from "../topics.ts";
@@ -32,7 +31,7 @@ export function encodeRecord(
     return {
       key: encode(topic, "key", record.key ?? null),
       value: encode(topic, "value", record.value),
-      headers: encodeHeaders(record.headers ?? []),
+      headers: givenHeaders(record.headers ?? []),
       timestampMs: record.timestampMs,
       partition: record.partition,
       localIds: localIdsOf(topic),
@@ -73,9 +72,4 @@ function encode(topic: Topic, side: RecordSide, value: unknown): Bytes | null {
   if (typeof bytes === "string") return copyOf(checkedText(bytes));
   if (bytes instanceof Uint8Array) return copyOf(bytes);
   throw new TypeError(`its ${side} must be a string or bytes, or have a serde that returns one`);
-}
-
-function encodeHeaders(headers: HeadersInput): Header[] {
-  const pairs = Symbol.iterator in headers ? [...headers] : Object.entries(headers);
-  return pairs.map(([name, value]) => [name, copyOf(value)]);
 }

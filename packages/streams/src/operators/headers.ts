@@ -1,12 +1,15 @@
+import { Buffer } from "node:buffer";
 import { channel } from "node:diagnostics_channel";
 import {
   type Bytes,
   type ContextEvent,
+  type HeadersInput,
   type RecordHeaders,
   type RecordSide,
   string,
 } from "@sordini/client";
 import type { Header, InputRecord } from "../contracts/plan.ts";
+import { formatValue } from "./checks.ts";
 import { haveSameBytes } from "./codecs.ts";
 import { parseExtended, stringifyExtended } from "./extended-json.ts";
 
@@ -70,6 +73,22 @@ export function receivedHeaders(record: InputRecord, value?: Bytes | null): Reco
   if (record.headers.size === 0) return noHeaders;
   const described = { key: record.rawKey, value: value === undefined ? record.rawValue : value };
   return new HeaderList(record.headers, described);
+}
+
+/** Copies the headers that a user has given. Throws a TypeError if they are invalid. */
+export function givenHeaders(headers: HeadersInput): Header[] {
+  const rule = "Headers must be an object or name-value pairs, with strings, bytes or null";
+  if (typeof headers !== "object" || headers === null) {
+    throw new TypeError(`${rule}, got ${formatValue(headers)}.`);
+  }
+  const pairs = Symbol.iterator in headers ? [...headers] : Object.entries(headers);
+  return pairs.map((pair) => {
+    const [name, value] = Array.isArray(pair) ? pair : [];
+    if (typeof name === "string" && value === null) return [name, null];
+    const bytes = asBytes(value);
+    if (typeof name === "string" && bytes !== null) return [name, Buffer.from(bytes)];
+    throw new TypeError(`${rule}, got ${formatValue(value)} for ${formatValue(name ?? pair)}.`);
+  });
 }
 
 /** Returns a decoded value as bytes if it is bytes or a string, and otherwise null. */

@@ -1,4 +1,4 @@
-import type { RecordHeaders } from "@sordini/client";
+import type { HeadersInput, RecordHeaders } from "@sordini/client";
 import {
   type Keyed,
   type Message,
@@ -13,7 +13,7 @@ import type { Meta } from "../types/stream.ts";
 import { checkedTime, checkSynchronous, formatValue, requireKey } from "./checks.ts";
 import { type Codec, stateKey } from "./codecs.ts";
 import { coverOf, withCover } from "./covers.ts";
-import { noHeaders } from "./headers.ts";
+import { givenHeaders, HeaderList, noHeaders } from "./headers.ts";
 import type { OperatorFactory } from "./stateless.ts";
 import type { KeyedStore } from "./tables.ts";
 import { clearTimeoutIn, setTimeoutIn } from "./timeouts.ts";
@@ -156,9 +156,10 @@ class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposa
     clearTimeoutIn(this.#scope.store, this.#timeoutNamed(name));
   }
 
-  emit(value: unknown): void {
+  emit(value: unknown, options?: { readonly headers: HeadersInput }): void {
     const { key, keyBytes } = this.#call.keyed;
-    const { timeMs, headers } = this;
+    const { timeMs } = this;
+    const headers = options ? new HeaderList(givenHeaders(options.headers)) : this.headers;
     const meta = withCover({ timeMs, headers }, coverOf(this.#call.meta));
     this.#scope.context.emit({ key, keyBytes, value, meta });
   }

@@ -1,4 +1,4 @@
-import type { RecordHeaders, Serde } from "@sordini/client";
+import type { HeadersInput, RecordHeaders, Serde } from "@sordini/client";
 
 type Scalar = string | number | boolean | bigint | null | undefined | Date | Uint8Array;
 
@@ -83,6 +83,9 @@ export interface ProcessorContext<K, State, Out> {
   setTimeout(name: string, delayMs: number): void;
   /** Removes the key's timeout of this name, if there is one. @beta */
   clearTimeout(name: string): void;
-  /** Sends a value downstream, with this key, `timeMs` and `headers`. */
-  emit(value: Out): void;
+  /**
+   * Sends a value downstream, with this key, `timeMs` and `headers`. To answer an earlier command,
+   * keep `[...context.headers]` in the state, and pass them in place of the current ones.
+   */
+  emit(value: Out, options?: { readonly headers: HeadersInput }): void;
 }
