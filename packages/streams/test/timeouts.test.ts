@@ -1,6 +1,7 @@
 import { json, string } from "@sordini/client";
 import { describe, expect, it } from "vitest";
 import { testDriver, topology, tumbling } from "../src/index.ts";
+import { planOf } from "../src/internal.ts";
 import type { Processor } from "../src/types/state.ts";
 
 type Command = { set?: number; clear?: true; name?: string; for?: string };
@@ -147,6 +148,21 @@ describe("timeouts", () => {
     expect(test.read(fired).map(({ headers }) => headers?.get("sordini.request.id"))).toEqual([
       "7",
     ]);
+  });
+
+  it("wait for each topic after those that lead to it, also on a longer way or in a cycle", () => {
+    const upstreamOf = (app: ReturnType<typeof appOf>) =>
+      planOf(app).subtopologies.flatMap(({ timeoutUpstream }) => timeoutUpstream ?? []);
+    const diamond = topology("app", ({ stream }) => {
+      const first = stream(commands).keyBy("a", (_, key) => key);
+      first.merge(first.keyBy("b", (_, key) => key)).process("waits", waiter);
+    });
+    expect(upstreamOf(diamond)).toEqual([["commands"], ["app-a-repartition", "commands"]]);
+    const cycle = topology("app", ({ stream }) => {
+      const emitted = stream(commands).process("waits", waiter);
+      emitted.map((name) => ({ name })).to(commands);
+    });
+    expect(upstreamOf(cycle)).toEqual([["commands"]]);
   });
 
   it("are refused where an answer could wait for event time", () => {

@@ -5,7 +5,7 @@ import type { PartLives } from "../contracts/parts.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { TimeoutClock } from "../contracts/task.ts";
 import { partsOf } from "../task/replay/parts.ts";
-import { holdsBackOthers } from "../task/replay/positions.ts";
+import { areCurrent } from "../task/replay/positions.ts";
 import { type InstanceContext, throwIfFatal } from "./context.ts";
 import { listCurrentEnds } from "./current-partitions.ts";
 import { retryDelays } from "./limits.ts";
@@ -32,10 +32,12 @@ export function timeoutClockOf(
   const { sources, timeoutUpstream } = subtopology;
   if (timeoutUpstream === undefined) return undefined;
   const own = sources.map(({ topicName: topic }) => ({ topic, partition }));
-  const parts = [...partitionCounts.keys()].flatMap(partsOf);
-  // The offsets of a task that has yet to replay do not show what its `keyBy` has written.
-  const counts = (topic: string, { parts: text }: CommitMetadata) =>
-    !holdsBackOthers({ topic, text }, parts, lives);
+  const parts = [...partitionCounts.keys()].flatMap(partsOf).filter(({ kind }) => kind !== "sink");
+  // The offsets of a task that has yet to replay do not show what it has written.
+  const counts = (topic: string, { parts: text }: CommitMetadata): boolean => {
+    const fed = parts.filter((part) => part.sources.includes(topic));
+    return text === undefined || areCurrent(text, fed, lives);
+  };
   const onError = (error: unknown) => throwIfFatal(context, error);
   const nowMs = () => Math.floor(clock.wallMs());
   let requestedMs = -Infinity;

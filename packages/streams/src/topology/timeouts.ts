@@ -26,7 +26,8 @@ export function planTimeouts(graph: Graph, parts: readonly Subtopology[]): void 
       throw invalidTopology(
         `The ${node.label} cannot have onTimeout, because a record that cancels a timeout could ` +
           `be waiting for event time in ${holder.label}. Use either onTimer or onTimeout in a ` +
-          "processor, and put a topic between it and the operators that wait for event time.",
+          "processor, and let the records that cancel a timeout bypass such operators. If the " +
+          "others need them, write their results to a topic, and read that.",
       );
     }
     if (processors.length === 0) continue;
@@ -36,17 +37,19 @@ export function planTimeouts(graph: Graph, parts: readonly Subtopology[]): void 
 
 /**
  * Returns the topics that lead to some sources through the app's `keyBy`s and sinks, the most
- * distant ones first. A cycle ends at the sources that have been `visited`.
+ * distant ones first. A group repeats only in a cycle, which ends there.
  */
-function sourcesBefore(
-  graph: Graph,
-  sources: readonly SourceNode[],
-  visited: readonly SourceNode[] = [],
-): string[][] {
-  const topics = sources.filter((each) => !visited.includes(each)).map((each) => each.topicName);
-  const writers = graph.nodes.filter((n) => n.kind === "sink" && topics.includes(n.topicName));
-  const before = localSourcesOf(writers);
-  if (before.length === 0) return [];
-  const earlier = sourcesBefore(graph, before, [...visited, ...sources]);
-  return [...earlier, before.map(({ topicName }) => topicName)];
+function sourcesBefore(graph: Graph, sources: readonly SourceNode[]): string[][] {
+  const groups: string[][] = [];
+  for (let topics = topicsOf(sources); ; groups.unshift(topics)) {
+    const written = new Set(topics);
+    const writers = graph.nodes.filter((n) => n.kind === "sink" && written.has(n.topicName));
+    topics = topicsOf(localSourcesOf(writers));
+    const names = topics.join();
+    if (names === "" || groups.some((group) => group.join() === names)) return groups;
+  }
+}
+
+function topicsOf(sources: readonly SourceNode[]): string[] {
+  return sources.map(({ topicName }) => topicName).sort();
 }
