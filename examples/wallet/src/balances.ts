@@ -13,7 +13,7 @@ if (REBUILD) await sink.rebuild(events.name, (db) => db.query("TRUNCATE wallets"
 process.once("SIGTERM", () => void sink.close());
 
 const index = z.coerce.number().int().nonnegative();
-await using api = Fastify();
+await using api = Fastify({ forceCloseConnections: true });
 api.get<{ Params: { account: string } }>("/accounts/:account", async ({ params, query }, reply) => {
   const { data, error } = z.object({ partition: index, offset: index }).safeParse(query);
   if (error) return reply.code(400).send({ message: z.prettifyError(error) });

@@ -25,7 +25,7 @@ const Request = z.object({
   headers: z.object({ "idempotency-key": name }),
   body: z.object({ type: z.enum(["deposit", "payout"]), cents: z.int32().positive() }),
 });
-await using api = Fastify();
+await using api = Fastify({ forceCloseConnections: true });
 api.post("/accounts/:account", async (request, reply) => {
   const { data, error } = Request.safeParse(request);
   if (error) return reply.code(400).send({ message: z.prettifyError(error) });
