@@ -154,7 +154,7 @@ describe("timeouts", () => {
     const upstreamOf = (app: ReturnType<typeof appOf>) =>
       planOf(app).subtopologies.flatMap(({ timeoutUpstream }) => timeoutUpstream ?? []);
     const diamond = topology("app", ({ stream }) => {
-      const first = stream(commands).keyBy("a", (_, key) => key);
+      const first = stream(commands).keyBy("a", (_, key) => key ?? "");
       first.merge(first.keyBy("b", (_, key) => key)).process("waits", waiter);
     });
     expect(upstreamOf(diamond)).toEqual([["commands"], ["app-a-repartition", "commands"]]);
