@@ -1,5 +1,5 @@
-import { Buffer } from "node:buffer";
 import { channel } from "node:diagnostics_channel";
+import { utf8Encode } from "@sordini/base";
 import {
   type Bytes,
   type ContextEvent,
@@ -84,9 +84,11 @@ export function givenHeaders(headers: HeadersInput): Header[] {
   const pairs = Symbol.iterator in headers ? [...headers] : Object.entries(headers);
   return pairs.map((pair) => {
     const [name, value] = Array.isArray(pair) ? pair : [];
-    if (typeof name === "string" && value === null) return [name, null];
-    const bytes = asBytes(value);
-    if (typeof name === "string" && bytes !== null) return [name, Buffer.from(bytes)];
+    if (typeof name === "string") {
+      if (value === null) return [name, null];
+      if (typeof value === "string") return [name, utf8Encode(value)];
+      if (value instanceof Uint8Array) return [name, new Uint8Array(value)];
+    }
     throw new TypeError(`${rule}, got ${formatValue(value)} for ${formatValue(name ?? pair)}.`);
   });
 }
